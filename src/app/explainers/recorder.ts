@@ -64,6 +64,7 @@ function firstShownInput({ inputs, since }: Branch): number | undefined {
   return index < 0 ? undefined : index;
 }
 
+const isListing = (input: UserInput): boolean => input.type === 'kubectl' && input.program === undefined && input.args[0] === 'get';
 const keyOfPod = ({ key }: PodSummary): string => `pods/${key}`;
 
 /** Replaces a subject such as `pods/default/web-*` with the keys of those pods. */
@@ -103,8 +104,8 @@ export class Recorder {
   get lastPreparedPosition(): number | undefined {
     const { since = 1 } = this.recorded.at(-1)?.branch ?? {};
     const action = this.model.inputs[this.lastMark?.fromInput ?? -1];
-    // Before a command that only reads, the changes are what the stop shows.
-    const isPrepared = since > 1 && action !== undefined && !isQuiet(action.input) && action.position > this.lastStartPosition;
+    // Before a command that only lists objects, the changes are what the stop shows.
+    const isPrepared = since > 1 && action !== undefined && !isListing(action.input) && action.position > this.lastStartPosition;
     return isPrepared ? action.position : undefined;
   }
 

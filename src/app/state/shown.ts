@@ -31,6 +31,10 @@ function shownState(): ShownState {
   if (type === 'viewStep' || type === 'beat')
     return { ...world, model: type === 'beat' ? snapshot.model : world.model, snapshot, cue, phase };
 
+  // A motion that begins in the middle of a story has that story's step before its first cue.
+  const isMidStory = !cue && !snapshot.cluster && world.model.position === snapshot.model.position && !world.frame?.result;
+  if (isMidStory) return { ...world, model: snapshot.model, story: undefined, snapshot, cue, phase };
+
   const frame = step?.frame;
   const isWorldsStep = frame && world.frame?.step.toPosition === frame.step.toPosition && world.frame.number === frame.number;
   if (isWorldsStep) return { ...world, model: snapshot.model, snapshot, cue, phase };

@@ -130,6 +130,7 @@ cases:
     view: { name: cluster, layers: [settings], without: [lanes, versions] }
     output: true
     subject: [variable:PRICE]
+    cause: restart
     goal:
       - objects: { kind: pods, count: 1, where: { 'status.containerStatuses[0].restartCount': 1 } }
       - ran: { command: printenv, output: { equals: '20' } }

@@ -94,8 +94,8 @@ cases:
       - text: { en: 'The kubelet keeps trying, with waits in between', zh-CN: kubelet 隔一段时间就再试一次 }
         right: true
         because:
-          en: CrashLoopBackOff is only the wait. Once the cause has gone, the next attempt works.
-          zh-CN: CrashLoopBackOff 只是在等待。原因一消除，下一次尝试就会成功。
+          en: CrashLoopBackOff is only the wait. Once the cause has gone, a later attempt works.
+          zh-CN: CrashLoopBackOff 只是在等待。原因一消除，之后的尝试就会成功。
       - text: { en: CrashLoopBackOff means that the kubelet has given up, zh-CN: CrashLoopBackOff 表示 kubelet 已经放弃 }
         because:
           en: It never gives up. It only waits longer after each crash.

@@ -19,8 +19,8 @@ cases:
       - apply: idle.yaml
         replace: [{ from: 'name: ant', to: 'name: bee' }]
     situation:
-      en: Two nodes have 8 GiB of memory each. On each runs a pod that requests 6 GiB, but uses almost none.
-      zh-CN: 两个节点各有 8 GiB 内存。每个节点上有一个 Pod，请求了 6 GiB，实际几乎没用。
+      en: Two nodes have almost 8 GiB of memory each. On each runs a pod that requests 6 GiB, but uses almost none.
+      zh-CN: 两个节点各有将近 8 GiB 内存。每个节点上有一个 Pod，请求了 6 GiB，实际几乎没用。
     prediction:
       ask:
         en: You add the pod `cat`, which requests 3 GiB. What happens to it?
@@ -132,6 +132,7 @@ cases:
       - run: kubectl delete pod ant
     view: { name: cluster, layers: [requests], without: [lanes] }
     subject: [pods/default/cat]
+    cause: schedule
     goal:
       - objects: { kind: pod, name: cat, where: { status.phase: Running } }
       - objects: { kind: pods, count: 1, where: { spec.nodeName: node-1 } }

@@ -47,6 +47,7 @@ cases:
     view: { name: cluster, without: [lanes] }
     output: true
     subject: [pods/default/solo]
+    cause: restart
     goal:
       objects: { kind: pod, name: solo, where: { 'status.containerStatuses[0].restartCount': 1, 'status.containerStatuses[0].ready': true } }
     says:
@@ -104,6 +105,7 @@ cases:
     since: 1
     view: { name: cluster, without: [lanes] }
     subject: [newPods, pods/default/solo]
+    cause: create
     goal:
       - objects: { kind: pods, count: 1, where: { spec.nodeName: node-1 } }
       - objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-1, status.phase: Running } }

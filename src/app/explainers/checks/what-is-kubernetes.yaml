@@ -109,8 +109,9 @@ cases:
           zh-CN: 机器各管各的时候确实如此，但在集群里由控制平面决定。
     do:
       - run: kubectl run shop --image=nginx:1.27
-    view: { name: cluster, without: [lanes] }
+    view: { name: cluster, layers: [control-plane], without: [lanes] }
     subject: [pods/default/shop]
+    cause: schedule
     goal:
       objects: { kind: pod, name: shop, where: { spec.nodeName: node-2, status.phase: Running } }
     says:

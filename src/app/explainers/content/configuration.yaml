@@ -169,8 +169,8 @@ stops:
 
   - name: { en: A Secret, zh-CN: Secret }
     text:
-      en: A password belongs in [a Secret](secrets/default/db), so that fewer people can be allowed to read it. It reaches [a variable](#copy-PASSWORD) in the same way. [The value that kubectl prints](#chapter-output) looks scrambled, but that is only **base64**, an encoding that anyone can reverse.
-      zh-CN: 密码应该放进 [Secret](secrets/default/db)，这样就能单独限制谁可以读。它进入[环境变量](#copy-PASSWORD)的方式是一样的。[kubectl 查到的值](#chapter-output)看着像密文，其实只是 **base64** 编码，谁都能还原。
+      en: A password belongs in [a Secret](secrets/default/db), so that fewer people can be allowed to read it. We create one, and it reaches [a variable](#copy-PASSWORD) in the same way. [The value that kubectl prints](#chapter-output) looks scrambled, but that is only **base64**, an encoding that anyone can reverse.
+      zh-CN: 密码应该放进 [Secret](secrets/default/db)，这样就能单独限制谁可以读。我们创建一个，它进入[环境变量](#copy-PASSWORD)的方式是一样的。[kubectl 查到的值](#chapter-output)看着像密文，其实只是 **base64** 编码，谁都能还原。
     aside:
       en: The container gets the password as plain text. Protect a Secret by limiting who may read it, and by turning on encryption at rest, so that the cluster stores it encrypted.
       zh-CN: 容器拿到的密码是明文。要保护 Secret，得收紧读取权限，并开启静态加密，让集群把它加密后再保存。

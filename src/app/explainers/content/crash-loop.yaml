@@ -54,7 +54,7 @@ stops:
     keywords: [ImagePullBackOff, ErrImagePull, Back-off pulling image]
     do:
       - run: kubectl run db --image=postgres:177
-      - run: sleep 70
+      - run: sleep 120
     play: [pullFailed, wait_pullBackOff, pullFailedAgain]
     view: &pod { name: cluster, layers: [inside], nodeDetails: [] }
     subject: [containerImage]

@@ -67,8 +67,8 @@ thumbnail: 2
 stops:
   - name: { en: Build, zh-CN: 构建 }
     text:
-      en: So far you have run images that other people made. To make your own, you write a recipe, a **Dockerfile**, and build it. [Ours](#image-dockerfile) is for a program that prints a café’s menu. `FROM` names an image to start from, here the tiny Linux busybox. Each `COPY` adds a set of files on top. That makes [three such sets](#image-layer), called **layers**.
-      zh-CN: 到目前为止，你运行的都是别人做好的镜像。想自己做一个，就要写一份配方，叫 **Dockerfile**，再照着它构建。[这一份](#image-dockerfile)打包的程序会打印餐馆的菜单。`FROM` 指定从哪个现成的镜像开始，这里是微型 Linux 系统 busybox；每条 `COPY` 再叠上一组文件。这样一共有[三组](#image-layer)，每一组叫一个**层**。
+      en: So far you have run images that other people made. To make your own, you write a recipe, a **Dockerfile**, and build it. [Ours](#image-dockerfile) is for a program that prints a café’s menu. `FROM` names an image to start from, here the tiny Linux busybox. Each `COPY` adds a set of files to it. That makes [three such sets](#image-layer), called **layers**.
+      zh-CN: 到目前为止，你运行的都是别人做好的镜像。想自己做一个，就要写一份配方，叫 **Dockerfile**，再照着它构建。[这一份](#image-dockerfile)打包的程序会打印餐馆的菜单。`FROM` 指定从哪个现成的镜像开始，这里是微型 Linux 系统 busybox；每条 `COPY` 再加上一组文件。这样一共有[三组](#image-layer)，每一组叫一个**层**。
     keywords: [docker build, FROM, COPY, 镜像分层]
     do:
       - run: docker build -t student/cafe:v1 .

@@ -140,8 +140,8 @@ stops:
 
   - name: { en: A Service selects, zh-CN: Service 也靠标签 }
     text:
-      en: '[A Service](services/default/shop) names no pod. Its selector finds [apple](pods/default/apple) and [berry](pods/default/berry), and their addresses become its endpoints, the places to which it sends requests. If a selector matches no pod, there is no error. The Service just has no endpoints.'
-      zh-CN: '[Service](services/default/shop) 里没有写任何 Pod 的名字。它的选择算符找到了 [apple](pods/default/apple) 和 [berry](pods/default/berry)，两者的地址就成了它的端点，也就是请求的去处。选择算符一个 Pod 都没选中也不会报错，只是 Service 没有端点。'
+      en: 'We add [a Service](services/default/shop), which names no pod. Its selector finds [apple](pods/default/apple) and [berry](pods/default/berry), and their addresses become its endpoints, the places to which it sends requests. If a selector matches no pod, there is no error. The Service just has no endpoints.'
+      zh-CN: '我们添加一个 [Service](services/default/shop)，里面没有写任何 Pod 的名字。它的选择算符找到了 [apple](pods/default/apple) 和 [berry](pods/default/berry)，两者的地址就成了它的端点，也就是请求的去处。选择算符一个 Pod 都没选中也不会报错，只是 Service 没有端点。'
     aside:
       en: '**Annotations** are keys and values too, but they hold notes for people and tools. Selectors ignore them.'
       zh-CN: '**注解**也是键值对，但只是给人和工具看的附加信息，不能用来挑选对象。'

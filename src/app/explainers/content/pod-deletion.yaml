@@ -97,7 +97,10 @@ setup:
   - run: ssh node-1 crictl pull nginx:1.27
   - run: ssh node-2 crictl pull nginx:1.27
   - apply: cache.yaml
-  - visitors: { service: cache, rate: 20 }
+  # An idle node updates its rules within milliseconds, and no request would be late.
+  - fault: { type: link, a: kube-proxy/node-1, b: kube-apiserver, extraUs: 6000000 }
+  - fault: { type: link, a: kube-proxy/node-2, b: kube-apiserver, extraUs: 6000000 }
+  - visitors: { service: cache, rate: 10 }
 
 thumbnail: 4
 stops:
@@ -122,12 +125,12 @@ stops:
 
   - name: { en: The preStop hook, zh-CN: preStop 回调 }
     text:
-      en: The change of endpoints takes a moment to reach every node, and the kubelet, which stops the pod, does not wait for it. A late request could find the server gone. So [this pod’s container](pods/default/cache-1) has a **preStop hook**, an action that the kubelet runs first. Ours just sleeps for ten seconds, while the server goes on answering.
-      zh-CN: 端点的变化要过一会儿才能传到所有节点，而负责停止 Pod 的 kubelet 并不会等，晚到的请求就可能扑空。所以[这个 Pod 的容器](pods/default/cache-1)配置了 **preStop 回调**（钩子），kubelet 会先执行它。这里的回调只是休眠十秒，服务器在此期间照常应答。
+      en: The change of endpoints takes a moment to reach every node, which we have slowed down here. The kubelet, which stops the pod, does not wait. A late request could find the server gone. So [this pod’s container](pods/default/cache-1) has a **preStop hook**, an action that the kubelet runs first. Ours just sleeps for ten seconds, while the server goes on answering.
+      zh-CN: 端点的变化要过一会儿（这里我们特意放慢了）才能传到所有节点，而负责停止 Pod 的 kubelet 并不会等，晚到的请求就可能扑空。所以[这个 Pod 的容器](pods/default/cache-1)配置了 **preStop 回调**（钩子），kubelet 会先执行它。这里的回调只是休眠十秒，服务器在此期间照常应答。
     keywords: [preStop, lifecycle hook, 生命周期钩子]
     until: wait_termination
     play: [wait_termination]
-    view: &cluster { name: cluster }
+    view: { name: cluster, without: [lanes] }
     subject: [pods/default/cache-1, visitorWindow]
     lines: |
       lifecycle:
@@ -147,7 +150,7 @@ stops:
     keywords: [SIGTERM, terminationGracePeriodSeconds]
     until: stop
     play: [stop]
-    view: *cluster
+    view: &cluster { name: cluster }
     subject: [pods/default/cache-1]
     lines: 'terminationGracePeriodSeconds: 30'
     says:
@@ -259,12 +262,14 @@ stops:
     knobs:
       - { name: pause, label: { en: The preStop hook sleeps, zh-CN: preStop 回调休眠 }, min: 0, max: 6, step: 2, unit: s, start: 0 }
     do:
+      - fault: { type: linkRestore, a: kube-proxy/node-1, b: kube-apiserver }
+      - fault: { type: linkRestore, a: kube-proxy/node-2, b: kube-apiserver }
       - fault: { type: nodeStart, node: node-2 }
       - run: kubectl delete service cache
       - apply: web.yaml
       - visitors: { service: web, rate: 20 }
       - run: kubectl rollout restart deployment web
-    since: 5
+    since: 7
     play: [createReplicaSet, roundReplace, roundLast]
     cause: signal
     view: *cluster

@@ -99,6 +99,7 @@ stops:
     play: [ containerKill, crash, restart ]
     subject: [ pods/default/$POD(web@node-2) ]
     view: *named
+    cause: restart
     says:
       en: The kubelet on node-2 restarted the container in the same pod.
       zh-CN: node-2 的 kubelet 在原来的 Pod 里重启了容器。
@@ -119,6 +120,7 @@ stops:
     play: [ storeTerminate, recreate ]
     subject: [ newPods ]
     view: *named
+    cause: create
     says:
       en: The ReplicaSet was one short, so it got a new pod with a new name.
       zh-CN: ReplicaSet 少了一个副本，于是补上一个名字不同的新 Pod。
@@ -130,8 +132,8 @@ stops:
       en: A node loses power
       zh-CN: 节点断电
     text:
-      en: Pull the plug of a node, such as [node-2](nodes//node-2). A dead machine cannot report its own failure. So every kubelet sends a regular sign of life, a **heartbeat**. After about 50 seconds without one, a controller [marks the node](#lanes) as **NotReady**. Its pod is not replaced yet, because the silence might be only a brief network fault.
-      zh-CN: 拔掉一个节点的电源，比如 [node-2](nodes//node-2)。宕机的机器没法自己报告故障，所以每个 kubelet 平时会定期报平安，这叫**心跳**。大约 50 秒收不到心跳，控制器就[把节点标为](#lanes) **NotReady**（未就绪）。上面的 Pod 暂时不会被替换，因为也许只是网络抖了一下。
+      en: Pull the plug of a node, such as [node-2](nodes//node-2). A dead machine cannot report its own failure. So every kubelet sends a regular sign of life, a **heartbeat**. When they have stopped for most of a minute, a controller [marks the node](#lanes) as **NotReady**. Its pod is not replaced yet, because the silence might be only a brief network fault.
+      zh-CN: 拔掉一个节点的电源，比如 [node-2](nodes//node-2)。宕机的机器没法自己报告故障，所以每个 kubelet 平时会定期报平安，这叫**心跳**。将近一分钟收不到心跳，控制器就[把节点标为](#lanes) **NotReady**（未就绪）。上面的 Pod 暂时不会被替换，因为也许只是网络抖了一下。
     aside:
       en: A heartbeat is sent every ten seconds. Before Kubernetes 1.32, the node controller waited 40 seconds instead of 50.
       zh-CN: 心跳每十秒发送一次。在 Kubernetes 1.32 之前，节点控制器等待的是 40 秒，而不是 50 秒。
@@ -174,8 +176,8 @@ stops:
       en: The pod on the dead node
       zh-CN: 宕机节点上的 Pod
     text:
-      en: Kubernetes waits five more minutes for [the node](nodes//node-2). Then it gives up the pod there, which is called **eviction**, and the ReplicaSet [creates another](#lanes) on a healthy node. All this time, the other two replicas answer the visitors. That is why a site should have more than one. What changes if the node returns in time?
-      zh-CN: Kubernetes 会再等[这个节点](nodes//node-2)五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**；ReplicaSet 随即在健康的节点上[另建一个](#lanes)。这段时间里，访客全靠另外两个副本接待，所以网站不能只有一个副本。节点如果及时恢复，又会怎样？
+      en: Kubernetes waits five more minutes for [the node](nodes//node-2). Then it gives up the pod there, which is called **eviction**, and the ReplicaSet [creates another](#lanes) on a healthy node. From now on, the visitors go only to the other two replicas. That is why a site should have more than one. What changes if the node returns in time?
+      zh-CN: Kubernetes 会再等[这个节点](nodes//node-2)五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**；ReplicaSet 随即在健康的节点上[另建一个](#lanes)。从现在起，访客全靠另外两个副本接待，所以网站不能只有一个副本。节点如果及时恢复，又会怎样？
     aside:
       en: A lost node gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes.
       zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。
@@ -199,6 +201,7 @@ stops:
           - fault: { type: nodeStart, node: node-2 }
         play: [ nodeStart, nodeReady ]
         subject: [ pods/default/$POD(web@node-2) ]
+        cause: run
         says:
           en: Nothing is evicted. The kubelet starts the container again in the same pod.
           zh-CN: 没有发生驱逐，kubelet 在原来的 Pod 里重新启动了容器。

@@ -138,6 +138,7 @@ stops:
       - apply: web.yaml
         replace: [{ from: 'type: ClusterIP', to: 'type: NodePort' }, { from: '8080', to: "8080\n      nodePort: 30080" }]
       - run: curl 172.18.0.2:30080
+    since: 2
     view: *cluster
     subject: [nodePort]
     lines: 'type: NodePort'
@@ -169,6 +170,7 @@ stops:
       - { when: { outage: 'on' }, fault: { type: nodeStop, node: node-1 } }
       - { when: { outage: 'on' }, run: sleep 60 }
       - run: curl -sS -m 3 $KNOB(address)
+    since: 2
     view: *cluster
     subject: [balancer]
     lines: 'type: LoadBalancer'

@@ -76,7 +76,7 @@ stops:
       zh-CN: Service web 选中了带 app=web 标签的三个 Pod。每个 Pod 都有 IP，但 Pod 一消失，它的 IP 也就失效了。第四个 Pod client 运行在 node-1 上，稍后由它来发送请求。
     do:
       - apply: web-and-client.yaml
-    view: { name: cluster, layers: [labels], without: [lanes] }
+    view: { name: cluster, layers: [labels, addresses], without: [lanes] }
     lines: |
       selector:
         app: $KNOB(selector)
@@ -102,8 +102,8 @@ stops:
       en: Look up the name
       zh-CN: 解析名字
     text:
-      en: 'The pod [client](pods/default/client) plays the visitor. It needs to know only the Service’s name, `web`. It looks that name up in **DNS**, [the cluster’s phone book](#cluster-dns). The answer is the address on [the Service’s card](services/default/web), called its **cluster IP**. No pod has this address, and it stays the same for as long as the Service exists.'
-      zh-CN: '[client 这个 Pod](pods/default/client) 扮演访客。它只需要知道 Service 的名字 `web`，再到 **DNS** 里去查，那是[集群的电话簿](#cluster-dns)。查到的是 [Service 卡片](services/default/web)上的地址，叫作**集群 IP**。这个地址不属于任何 Pod，只要 Service 还在就不会变。'
+      en: 'The pod [client](pods/default/client) plays the visitor. It needs to know only the Service’s name, `web`. It looks that name up, in its long form, in **DNS**, [the cluster’s phone book](#cluster-dns). The answer is the address on [the Service’s card](services/default/web), called its **cluster IP**. No pod has this address, and it stays the same for as long as the Service exists.'
+      zh-CN: '[client 这个 Pod](pods/default/client) 扮演访客。它只需要知道 Service 的名字 `web`，再用它的完整形式到 **DNS** 里去查，那是[集群的电话簿](#cluster-dns)。查到的是 [Service 卡片](services/default/web)上的地址，叫作**集群 IP**。这个地址不属于任何 Pod，只要 Service 还在就不会变。'
     keywords: [cluster IP]
     note:
       en: 'The answer is the cluster IP on the Service’s card. It is virtual: no pod has it, and no process listens there. DNS does not choose a pod.'
@@ -157,6 +157,7 @@ stops:
       - apply: web-and-client.yaml
         replace: [{ from: '- port: 80', to: "- port: $KNOB(port)\n      targetPort: $KNOB(target)" }]
       - run: kubectl exec client -- wget -T 3 -qO- web:$KNOB(called)
+    since: 2
     view: *addresses
     lines: |
       - port: $KNOB(port)
@@ -188,8 +189,8 @@ stops:
       en: Replace a pod
       zh-CN: 换掉一个 Pod
     text:
-      en: Delete one of the web pods. [Its replacement](newPods) has a new address, but the same label. So the Service drops the old pod from its endpoints, and adds the new one. The client notices nothing, and goes on calling [the same name and address](services/default/web). The Deployment keeps your pods running, and the Service keeps them reachable.
-      zh-CN: 删掉一个 web Pod。[顶替它的 Pod](newPods) 地址是新的，标签却没变。于是 Service 把旧 Pod 从端点里去掉，再加入新的。client 毫无察觉，访问的仍是[原来的名字和地址](services/default/web)。Deployment 保证 Pod 一直在运行，Service 保证别人一直找得到它们。
+      en: Delete one of the web pods. [Its replacement](newPods) has a new address, but the same label. So the Service drops the old pod from its endpoints, and adds the new one. The visitors notice nothing, and go on calling [the same name and address](services/default/web). The Deployment keeps your pods running, and the Service keeps them reachable.
+      zh-CN: 删掉一个 web Pod。[顶替它的 Pod](newPods) 地址是新的，标签却没变。于是 Service 把旧 Pod 从端点里去掉，再加入新的。访客毫无察觉，访问的仍是[原来的名字和地址](services/default/web)。Deployment 保证 Pod 一直在运行，Service 保证别人一直找得到它们。
     aside:
       en: The list of endpoints is stored in an **EndpointSlice**. On each node, a program called **kube-proxy** watches it, and updates the node’s forwarding rules. The EndpointSlice’s predecessor, the Endpoints object, was deprecated in Kubernetes 1.33.
       zh-CN: 端点列表保存在 **EndpointSlice** 里。每个节点上都有一个叫 **kube-proxy** 的程序监视着它，并随时更新本节点的转发规则。更早的 Endpoints 对象从 Kubernetes 1.33 起已被弃用。
@@ -221,6 +222,7 @@ stops:
     view: { name: cluster, layers: [addresses, labels], without: [lanes] }
     subject: [ newPods ]
     play: [endpointRemoved, launch]
+    cause: none
     says:
       en: The new pod has taken the old one’s place. The Service’s address is unchanged.
       zh-CN: 新 Pod 顶替了旧 Pod，Service 的地址没有变。

@@ -76,10 +76,10 @@ export default {
     namespace: 'namespace {{name}}',
     cpu: 'CPU',
     memory: 'Memory',
-    free: '{{amount}} free',
-    freeOf: '{{amount}} free of {{capacity}}',
+    // “Free” would be taken for “unused”.
+    free: '{{amount}} unreserved',
     unrequestedOf: '{{amount}} of {{capacity}} not requested',
-    onlyFree: 'only {{amount}} free',
+    onlyFree: 'only {{amount}} unreserved',
     needs: 'needs {{amount}}',
   },
   pod: {
@@ -91,6 +91,7 @@ export default {
     collects: 'collects ended processes for all',
     newSandbox: '✕ ended, so the sandbox is new',
     zombie: 'zombie: ended, but not collected',
+    addedByKubernetes: 'added by Kubernetes',
     holdsNetwork: 'holds the network:',
     emptyDir: 'emptyDir: {{files}}',
     callFailsTo: '✕ call to {{host}} fails',
@@ -134,6 +135,7 @@ export default {
       killed: 'killed',
       exited: 'exit code {{code}}',
     },
+    endedEarlier: 'earlier: {{reason}}',
     wait: {
       backOff: 'restart in',
       pullBackOff: 'retry in',
@@ -352,7 +354,7 @@ export default {
     diskPressure: 'node low on disk',
     reason: {
       scaleDown: 'scaled down',
-      rollout: 'old, removed',
+      rollout: 'replaced',
       preemption: 'preempted',
       drain: 'drained',
       eviction: 'evicted',

@@ -111,7 +111,7 @@ export default {
     hint: 'Run a pod, or build an image with docker build.',
     saved: 'Shared layers save {{size}}.',
     pick: 'Image',
-    builtOn: 'In Docker on {{node}}',
+    builtOn: 'Built on {{node}}',
     fromContainer: 'From a container',
     public: 'Public image',
     noLayer: 'a setting, no files',

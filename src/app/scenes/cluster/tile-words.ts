@@ -51,7 +51,9 @@ function successorText({ ghost, pod, look }: PodTile, { pods, layers }: ClusterS
 function endText({ endedRuns }: ClusterPodDetails, { phase }: PodSummary, t: ClusterText): string | undefined {
   const isClean = endedRuns?.reason === 'exited' && endedRuns.exitCode === 0;
   if (!endedRuns || isClean || phase === 'Succeeded' || phase === 'Terminating') return undefined;
-  return `✕ ${t(`pod.ended.${endedRuns.reason}`, { code: endedRuns.exitCode })}`;
+
+  const reason = t(`pod.ended.${endedRuns.reason}`, { code: endedRuns.exitCode });
+  return phase === 'Running' ? t('pod.endedEarlier', { reason }) : `✕ ${reason}`;
 }
 
 function layerFacts(tile: PodTile, scene: ClusterScene, t: ClusterText): readonly string[] {

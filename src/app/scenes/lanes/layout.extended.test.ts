@@ -65,7 +65,7 @@ const POINTS: Readonly<Record<Situation, readonly (string | RegExp)[]>> = {
   lostNode: [
     'silent: not noticed yet',
     /^dead.* still an endpoint$/,
-    'tolerated for 300 s',
+    'tolerated for up to 300 s',
     /^replaced after 3\d\d s$/,
     /^evicted.* Terminating$/,
     /^1 in \d failed$/,
@@ -229,7 +229,7 @@ test('a place on the scale leads back to its time', () => {
 test('a screen reader gets the events in order, and a long list is shortened', () => {
   const sentences = eventSentences(played('lostNode'), t);
   const indexOf = (words: string): number => sentences.findIndex((sentence) => sentence.includes(words));
-  const order = ['node-2: silent', 'node-2: NotReady', 'tolerated for 300 s', 'evicted'].map(indexOf);
+  const order = ['node-2: silent', 'node-2: NotReady', 'tolerated for up to 300 s', 'evicted'].map(indexOf);
 
   expect(order[0]).toBeGreaterThan(0);
   expect(order).toEqual(order.toSorted((a, b) => a - b));

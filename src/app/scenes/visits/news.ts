@@ -1,4 +1,4 @@
-// Gives a motion the time to show what changes for the visitors: they come, a visit fails, the outage ends, or the answer has other words.
+// Gives a motion the time to show what changes for the visitors: they come, a visit fails or is late, the outage ends, or the answer has other words.
 import type { ClusterTraffic } from '#protocol/cluster.ts';
 import { senderId } from '../cluster/entrances.ts';
 import { type DraftCue, type DraftStep, lengthOf } from '../motion/motion.ts';
@@ -15,14 +15,17 @@ const isFailing = ({ visits }: ClusterTraffic): boolean => visits.some(({ failur
 const answersOf = ({ visits }: ClusterTraffic): readonly string[] =>
   visits.flatMap(({ failure, reply }) => (failure || !reply ? [] : reply.lines.join()));
 
+type News = 'arrival' | 'failure' | 'recovery' | 'late' | 'words';
+
 /** Returns what is new for one sender. Each kind of news is held for once, until there is news of another kind. */
-function newsOf(before: ClusterTraffic | undefined, after: ClusterTraffic): 'arrival' | 'failure' | 'recovery' | 'words' | undefined {
+function newsOf(before: ClusterTraffic | undefined, after: ClusterTraffic): News | undefined {
   if (after.visits.length === 0) return undefined;
   if (!before || (before.visits.length === 0 && !before.log?.latest)) return 'arrival';
 
   const lastKnown = Math.max(0, ...before.visits.map(({ number }) => number));
   if (failuresOf(after).some((number) => number > lastKnown)) return isFailing(before) ? undefined : 'failure';
   if (isFailing(before) && !isFailing(after)) return 'recovery';
+  if (after.visits.some(({ isLate, number }) => isLate && number > lastKnown)) return 'late';
 
   const known = answersOf(before);
   return known.length > 0 && answersOf(after).some((text) => !known.includes(text)) ? 'words' : undefined;

@@ -41,9 +41,8 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
   const waiting = podShortOf(resource, scene);
   const isShort = waiting !== undefined && requestOf(waiting, resource) > capacity - requested;
   const amounts = { amount: amountText(resource, Math.max(0, capacity - requested)), capacity: amountText(resource, capacity) };
-  // Beside a level of use, “free” would be taken for “unused”.
   const hasUse = scene.layers.has(`${resource}-use`);
-  const long = t(hasUse ? 'machine.unrequestedOf' : 'machine.freeOf', amounts);
+  const long = t('machine.unrequestedOf', amounts);
   const short = t('machine.free', amounts);
   const preferred = scene.backRowPx === undefined || hasUse ? long : short;
   const forms = [isShort ? t('machine.onlyFree', amounts) : preferred, short, amounts.amount];

@@ -51,6 +51,7 @@ export function PauseContainer({ parts }: { readonly parts: PodParts }): React.J
       <span className={styles['title']}>
         <KindIcon kind="Container" />
         <b>pause</b>
+        <Note>{t('pod.addedByKubernetes')}</Note>
       </span>
       {hasTellingIds(parts) && <Processes processes={parts.pauseProcesses} showsIds />}
       {sharesProcesses(parts) && <b>{t('pod.collects')}</b>}

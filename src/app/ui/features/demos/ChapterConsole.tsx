@@ -20,7 +20,9 @@ function lineOf(input: UserInput): string {
 function countGivenInputs({ model, snapshot, cue }: ShownState): number {
   if (!snapshot || !isReading()) return Infinity;
 
-  const reached = Math.max(model.position + 1, cue?.event.type === 'wait' ? 0 : (cue?.after.model.position ?? 0));
+  // A step that waits at its beginning has sent nothing yet.
+  const hasBegun = useClock.getState().timeMs !== 0;
+  const reached = Math.max(model.position + Number(hasBegun), cue?.event.type === 'wait' ? 0 : (cue?.after.model.position ?? 0));
   return model.inputs.filter(({ position }) => position < reached).length;
 }
 

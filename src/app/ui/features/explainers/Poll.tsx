@@ -51,11 +51,19 @@ export function PollVerdict({ poll: { question, options, right, whyNot }, index 
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
   const chosen = useReader(({ guesses }) => guesses[index]);
+  // The question was about the stop's own actions, and its answer would contradict another choice.
+  const isOtherChoice = useReader(({ paragraph, branch }) => paragraph === index && branch > 0);
   if (chosen === undefined) return undefined;
 
   const isRight = chosen === right;
   return (
-    <p role="status" className={styles['guess']} data-tone={isRight ? 'good' : 'warn'} data-testid="poll-verdict">
+    <p
+      role="status"
+      className={styles['guess']}
+      data-tone={isRight ? 'good' : 'warn'}
+      data-withheld={isOtherChoice || undefined}
+      data-testid="poll-verdict"
+    >
       <Prose markup={question[language]} />
       {!isRight && (
         <span>

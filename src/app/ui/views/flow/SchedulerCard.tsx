@@ -3,6 +3,7 @@ import { useClock } from '#app/state/clock.ts';
 import { type ShownState, useShown } from '#app/state/shown.ts';
 import { queueGridFor } from '#app/scenes/flow/density.ts';
 import { trayOf } from '#app/scenes/flow/scene.ts';
+import type { PodSummary } from '#protocol/index.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import { Icon } from '../../kit/Icon.tsx';
 import styles from './Card.module.css';
@@ -28,7 +29,12 @@ function unnoticedPods({ story, cue, phase, snapshot }: ShownState): readonly st
 export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const unnoticed = useShown(unnoticedPods);
-  const pods = usePodsOn('').filter(({ key }) => !unnoticed?.includes(`pods/${key}`));
+  const decisions = useShown(({ story }) => story?.decisions);
+  // The pods are listed in the order in which they were decided, because each decision counts the earlier ones.
+  const turnOf = (pod: PodSummary): number => decisions?.find(({ key }) => key === `pods/${pod.key}`)?.messageId ?? 0;
+  const pods = usePodsOn('')
+    .filter(({ key }) => !unnoticed?.includes(`pods/${key}`))
+    .toSorted((a, b) => turnOf(a) - turnOf(b));
   const decision = useDecision();
   const isDetailed = useIsDetailed();
   const whole = trayOf(scene, box);
