@@ -98,8 +98,8 @@ setup:
   - run: ssh node-2 crictl pull nginx:1.27
   - apply: cache.yaml
   # An idle node updates its rules within milliseconds, and no request would be late.
-  - fault: { type: link, a: kube-proxy/node-1, b: kube-apiserver, extraUs: 6000000 }
-  - fault: { type: link, a: kube-proxy/node-2, b: kube-apiserver, extraUs: 6000000 }
+  - fault: { type: link, a: kube-proxy/node-1, b: kube-apiserver, extraUs: 7500000 }
+  - fault: { type: link, a: kube-proxy/node-2, b: kube-apiserver, extraUs: 7500000 }
   - visitors: { service: cache, rate: 10 }
 
 thumbnail: 4
