@@ -142,7 +142,8 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   useEffect(() => onLeastHeight?.(neededPx), [neededPx, onLeastHeight]);
   useLanesCost(measured?.scene, { width, height, steadyHeight }, scale, props.lanesCost);
 
-  const camera = drawn && cameraFor(drawn.layout.bounds, { width, height: viewHeight });
+  // The camera leaves the room that a plan keeps for the commands and their output, so that nothing shifts when those appear.
+  const camera = drawn && cameraFor(drawn.layout.bounds, { width, height: Math.min(viewHeight, height) });
   return (
     <div ref={frame} className={styles['frame']}>
       {drawn && camera && (
