@@ -12,8 +12,6 @@ const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const SIMULATED_CONTROLLER = 'k8s.io/ingress-nginx';
 const SIMULATED_CLASS = 'nginx';
 
-/** The usual classes of other controllers. */
-const OTHER_CLASS = /^(?:alb|apisix|azure|caddy|cilium|contour|gce|haproxy|istio|kong|openshift|tailscale|traefik|webapprouting)\b/;
 const CLASS_NAME = /^[a-z\d][a-z\d.-]*$/;
 
 const classNamed = (cluster: ClusterReader, name: string): IngressClass | undefined =>
@@ -43,33 +41,22 @@ function hasController(cluster: ClusterReader, ingress: Ingress): boolean {
  * Returns the command that hands an Ingress of another class to ingress-nginx. A new IngressClass leaves the user's file as it is. The
  * annotation names no IngressClass, so it has to go.
  */
-function handOverCommands(cluster: ClusterReader, ingress: Ingress): readonly string[] {
+function handOverCommands(ingress: Ingress): readonly string[] {
   const name = wantedClass(ingress);
   if ((annotatedClass(ingress) ?? SIMULATED_CLASS) !== SIMULATED_CLASS) {
     const patch = { metadata: { annotations: { [CLASS_ANNOTATION]: null } }, spec: { ingressClassName: SIMULATED_CLASS } };
     return [kubectl(`patch ingress ${ingress.metadata.name} -p '${JSON.stringify(patch)}'`, ingress)];
   }
-  if (name === SIMULATED_CLASS || !CLASS_NAME.test(name) || classNamed(cluster, name)) return [];
+  if (name === SIMULATED_CLASS || !CLASS_NAME.test(name)) return [];
 
   const text = `{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: "${name}"}, spec: {controller: ${SIMULATED_CONTROLLER}}}`;
   return [`echo '${text}' | kubectl apply -f -`];
 }
 
-/** Whether the class of an Ingress may be right in the cluster that it was written for. */
-function mayLackController(cluster: ClusterReader, ingress: Ingress): boolean {
-  const name = wantedClass(ingress);
-  return cluster.listAll('ingressclasses').length === 0 ? !isMisspelt(name) : OTHER_CLASS.test(name) && !classNamed(cluster, name);
-}
-
-/** Writes one command line after which every Ingress that only lacks its controller has one. */
+/** Writes one command line that installs a controller, and hands it every Ingress. */
 function controllerCommand({ cluster }: Examination): string {
-  const waiting = (cluster.listAll('ingress') as readonly Ingress[]).filter((each) => mayLackController(cluster, each));
-  const isInstalled = classNamed(cluster, SIMULATED_CLASS)?.spec?.controller === SIMULATED_CONTROLLER;
-  const commands = [
-    ...(isInstalled ? [] : ['minikube addons enable ingress']),
-    ...waiting.flatMap((each) => handOverCommands(cluster, each)),
-  ];
-  return [...new Set(commands)].join(' && ');
+  const waiting = (cluster.listAll('ingress') as readonly Ingress[]).filter((each) => !isMisspelt(wantedClass(each)));
+  return [...new Set(['minikube addons enable ingress', ...waiting.flatMap(handOverCommands)])].join(' && ');
 }
 
 function missingController(examination: Examination, ingress: Ingress): Details {
@@ -113,6 +100,8 @@ export function classFindings(examination: Examination, ingress: Ingress): reado
 
   const names = namesOf(cluster.listAll('ingressclasses'));
   const symptom = { code: 'ingressUntaken', params: { classes: names.join(', ') } } as const;
-  const details = mayLackController(cluster, ingress) ? missingController(examination, ingress) : wrongClass(ingress, names);
+  // In a cluster without any controller, the file may be right whatever class it names.
+  const lacksController = names.length === 0 && !isMisspelt(wantedClass(ingress));
+  const details = lacksController ? missingController(examination, ingress) : wrongClass(ingress, names);
   return [findingOf(ingress, { symptom, commands, ...details })];
 }
