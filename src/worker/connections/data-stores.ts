@@ -17,6 +17,7 @@ const OTHER_STORES: Readonly<Record<string, number>> = {
   kafka: 9092,
   memcached: 11_211,
   nats: 4222,
+  'nats-streaming': 4222,
   neo4j: 7687,
   opensearch: 9200,
   rabbitmq: 5672,

@@ -146,6 +146,7 @@ export default {
     somePossible: 'A possible call ({{more}} more not drawn)',
     noService: 'no such Service',
     tier: { front: 'Open to visitors', inner: 'Inside only', data: 'Data' },
+    hasNote: 'May fail: see the note',
     noWayIn: 'No way in from outside.',
     noCalls: 'The settings name no calls. The code may make some.',
     stated: 'A call that the settings name',

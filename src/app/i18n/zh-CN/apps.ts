@@ -124,6 +124,7 @@ export default {
     somePossible: '可能的调用（另有 {{more}} 个未画出）',
     noService: '没有这个 Service',
     tier: { front: '对访客开放', inner: '仅限集群内', data: '数据' },
+    hasNote: '可能失败，请看提示',
     noWayIn: '集群外部没有入口。',
     noCalls: '配置里没有写明调用，代码里可能有。',
     stated: '配置中写明的调用',

@@ -146,7 +146,10 @@ export function layOutMap(map: AppMap, sizes: ReadonlyMap<string, Size>, room: S
 
   if (!isFramed) return packed(blocksIn(names), room.width, PART_GAP);
 
-  const frames = connectedSets(names, pairs).map((set) => framed(packed(blocksIn(set), inner.width, PART_GAP), set, map));
+  // The application comes before a namespace that has only other objects.
+  const used = new Set(map.cards.filter(({ type }) => type === 'workload').map(({ namespace }) => namespace));
+  const ordered = names.toSorted((a, b) => Number(used.has(b)) - Number(used.has(a)));
+  const frames = connectedSets(ordered, pairs).map((set) => framed(packed(blocksIn(set), inner.width, PART_GAP), set, map));
   return packed(frames, room.width, FRAME.gap);
 }
 

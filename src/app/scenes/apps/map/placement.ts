@@ -74,8 +74,13 @@ function layOutGraph(part: Part, sizes: ReadonlyMap<string, Size>, { gap, postpo
     for (const card of sources) graph.setEdge(ORIGIN, card.id, { weight: isEntrance(card) ? WEIGHTS.entrance : WEIGHTS.source });
     for (const { id } of innerServersOf(part)) graph.setEdge(ORIGIN, id, { weight: WEIGHTS.source, minlen: RANK_BEHIND_FRONT });
   }
-  for (const { from, to } of edges)
-    if (from !== to) graph.setEdge(from, to, { weight: WEIGHTS.edge, minlen: postponed.includes(to) ? 2 : 1 });
+
+  // Every Ingress stands beside the visitor, however deep its Service is.
+  const entrances = new Set(cards.filter(isEntrance).map(({ id }) => id));
+  for (const { from, to } of edges) {
+    const weight = entrances.has(to) ? WEIGHTS.entrance : WEIGHTS.edge;
+    if (from !== to) graph.setEdge(from, to, { weight, minlen: postponed.includes(to) ? 2 : 1 });
+  }
 
   if (hasSpacer) {
     graph.setNode(SPACER, { width: 0, height: 0 });

@@ -1,13 +1,22 @@
 // The lines at the bottom of a card, each of which names the edge that starts at it.
 import { useTranslation } from 'react-i18next';
+import type { Finding } from '#protocol/diagnosis.ts';
 import type { Call } from '#protocol/index.ts';
 import type { MapEdge, Outlet } from '#app/scenes/apps/map/edge.ts';
+import { usePlaceOfFinding } from '#app/ui/actions/verdict.ts';
 import { Breakable } from '#app/ui/diagram/Breakable.tsx';
 import { PictureReason } from '#app/ui/diagram/findings/PictureReason.tsx';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
 import { Handles } from './Handles.tsx';
 import styles from './Map.module.css';
 import { showSetting } from './show-setting.ts';
+
+/** A note that is explained elsewhere must not be marked as a problem. */
+function Reason({ finding }: { readonly finding: Finding }): React.ReactNode {
+  const { t } = useTranslation('apps');
+  const isExplainedHere = usePlaceOfFinding(finding.id) === 'picture';
+  return finding.verdict === 'problem' || isExplainedHere ? <PictureReason finding={finding} /> : t('map.hasNote');
+}
 
 interface CallProps {
   readonly edge: MapEdge;
@@ -49,7 +58,7 @@ function CallOutlet({ edge, outlet, call }: CallProps): React.JSX.Element {
       </button>
       {finding && !isTargetAtFault && (
         <p className={styles['reason']} data-testid="call-reason">
-          <PictureReason finding={finding} />
+          <Reason finding={finding} />
         </p>
       )}
       {edge.state === 'broken' && calls.every(({ isOnlyLogged }) => isOnlyLogged) && (
