@@ -103,7 +103,7 @@ export class ClusterMirror {
     if (!['object', 'diagnosis', 'apps', 'appSettings', 'appLabels', 'appRoles', 'cluster', 'rollout', 'traffic'].includes(query.type))
       return undefined;
     const nowUs = Date.now() * 1000;
-    if (query.type === 'traffic') return { type: 'traffic', nowUs, visitors: [], sources: [], pods: [] };
+    if (query.type === 'traffic') return { type: 'traffic', nowUs, visitors: [], browser: undefined, sources: [], pods: [] };
     this.session.kernel.nowUs = nowUs;
     const asked = query.type === 'appSettings' ? { ...query, reveal: false } : { ...query, isUnderWay: true };
     const found = answer(this.session, this.picture, asked as Parameters<typeof answer>[2]);
