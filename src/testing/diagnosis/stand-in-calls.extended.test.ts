@@ -328,3 +328,9 @@ test('an address in a ConfigMap is only a possible call once a second tier loads
     'rooms LOBBY_URL false',
   ]);
 });
+
+test('an address without a port is sound if a variable beside it has the port', () => {
+  const ads = [deployment('ads', {}), service('ads', 5002)];
+  const shop = new Shop(...tier('front', { ADS_ROUTE: 'http://ads', ADS_PORT: '5002' }), ...ads);
+  expect(shop.calls).toMatchObject([{ isBroken: false, finding: undefined }]);
+});

@@ -78,6 +78,13 @@ function isAbandonedDefault(call: CheckedCall, all: readonly CheckedCall[]): boo
   return configured.some(({ port, id }) => port === made.port && id > made.id);
 }
 
+/** Beside `ADS_ROUTE=http://ads`, a variable `ADS_PORT` shows that the program adds a port of its own to the address. */
+function withoutImpliedPort(call: StatedCall, { env = [] }: Container): StatedCall {
+  const portName = call.host.setting.replace(/_[^_]+$/, '_PORT');
+  const hasOwnPort = portName !== call.host.setting && env.some(({ name }) => name === portName);
+  return hasOwnPort ? { ...call, impliedPort: undefined } : call;
+}
+
 const createsDatabase = ({ command = [], args = [] }: Container): boolean =>
   /create database|\bcreatedb\b/i.test([...command, ...args].join(' '));
 
@@ -135,7 +142,9 @@ class CallFinder {
     const isMeant = (call: StatedCall): boolean =>
       !(isDatabase && call.source === 'shared') && !(isOtherProgram && call.source === 'image' && enginesOf(call).length === 0);
 
-    const stated = statedCallsOf(this.cluster, subject).filter(isMeant);
+    const stated = statedCallsOf(this.cluster, subject)
+      .filter(isMeant)
+      .map((call) => withoutImpliedPort(call, container));
 
     return weighCalls(stated, workload, this.names).map((call) => {
       const isFromBrowser = call.stated.role === 'browser';

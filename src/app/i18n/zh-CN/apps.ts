@@ -126,7 +126,7 @@ export default {
     tier: { front: '对访客开放', inner: '仅限集群内', data: '数据' },
     hasNote: '可能失败，请看提示',
     noWayIn: '集群外部没有入口。',
-    noCalls: '配置里没有写明调用，代码里可能有。',
+    noCalls: '在 Pod 的配置里没有找到调用，代码里可能有。',
     stated: '配置中写明的调用',
     made: '实际发出的调用',
     logged: '✕ 调用失败，替身只记日志',

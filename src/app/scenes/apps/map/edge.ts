@@ -4,7 +4,7 @@ import type { Finding } from '#protocol/diagnosis.ts';
 import type { AppLink, Call } from '#protocol/index.ts';
 
 export type EdgeMark =
-  | { readonly code: CallFault }
+  | { readonly code: Exclude<CallFault, 'noAnswer'> }
   /** `isDoubt`: the pods declare another port, but nobody knows where their program listens. */
   | { readonly code: 'targetPort'; readonly port: string | number; readonly isDoubt: boolean };
 

@@ -1,5 +1,5 @@
 // Names the tiers of a map in which arrows do not tell every card's place.
-import { type MapCard, isStore } from './cards.ts';
+import { type MapCard, isEntrance, isStore } from './cards.ts';
 import type { MapEdge } from './edge.ts';
 import type { Occupant } from './unconnected.ts';
 
@@ -26,7 +26,8 @@ export function headingsOf(occupants: readonly Occupant[], edges: readonly MapEd
   const headings = [...new Set(occupants.map(({ tier }) => tier))].flatMap((tier) => {
     const own = occupants.filter((each) => each.tier === tier);
     const workloads = own.flatMap(({ card }) => (card?.type === 'workload' ? card : []));
-    const name = nameOfTier(workloads, fronts);
+    const hasEntrance = own.some(({ card }) => card && isEntrance(card));
+    const name = hasEntrance ? undefined : nameOfTier(workloads, fronts);
     return name ? { name, tier, top: Math.min(...own.map(({ top }) => top)) - HEADING_HEIGHT, height: HEADING_HEIGHT } : [];
   });
   return new Set(headings.map(({ name }) => name)).size > 1 ? headings : [];

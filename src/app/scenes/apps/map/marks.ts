@@ -15,11 +15,11 @@ function portMark({ key, problem, targetPort = '' }: AppObject, findings: readon
 
 function markOf(edge: MapEdge, index: LinkIndex, findings: readonly Finding[]): EdgeMark | undefined {
   const fault = edge.state === 'broken' ? edge.outlet?.calls[0]?.fault : undefined;
+  // The card behind the cross says why nobody answers.
   if (fault !== undefined && fault !== 'noAnswer') return { code: fault };
 
   const end = index.get(edge.service ?? edge.to);
-  const ofPort = end?.role === 'service' && edge.type !== 'uses' ? portMark(end, findings) : undefined;
-  return ofPort ?? (fault && { code: fault });
+  return end?.role === 'service' && edge.type !== 'uses' ? portMark(end, findings) : undefined;
 }
 
 /** Marks the edges that fail. Of several that fail alike at one card, all are broken, and only the first has the words. */

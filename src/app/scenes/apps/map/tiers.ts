@@ -32,6 +32,8 @@ export interface Block extends Size {
 const GAP = { tiers: 40, mark: 48 } as const;
 /** How much the gap between two tiers may grow, and the share of the spare width that the gaps may take. */
 const SPREAD = { max: 48, share: 0.5 } as const;
+/** The width that each edge wants in the gap before its tier. */
+const WIDTH_PER_EDGE = 14;
 const LANE = { first: 26, pitch: 12, maxWidth: 120 } as const;
 /** How much the gap between two tiers may shrink, if the map then fits. */
 const SQUEEZE = 14;
@@ -43,6 +45,8 @@ interface Tier {
   readonly width: number;
   /** An edge that ends in this tier has words on it, which need a wide gap. */
   readonly hasMark: boolean;
+  /** The number of edges that end in it. */
+  readonly arrivals: number;
 }
 
 /** Returns the span of each tier. They move apart if there is room, and closer if a little is missing. */
@@ -57,9 +61,14 @@ function spansOf(tiers: readonly Tier[], height: number, room: Size): readonly S
   const isSqueezed = missing > 0 && missing <= SQUEEZE;
   const gap = GAP.tiers + (isSqueezed ? -missing : Math.floor(clamp((spare * SPREAD.share) / gaps, 0, SPREAD.max)));
 
+  // The width that is still spare goes to the gaps that many edges cross.
+  const wanted = tiers.map(({ arrivals }, index) => (index > 0 ? Math.max(0, arrivals * WIDTH_PER_EDGE - gap) : 0));
+  const stillSpare = room.width - natural - gaps * (gap - GAP.tiers);
+  const granted = clamp(stillSpare / wanted.reduce((sum, width) => sum + width, 1), 0, 1);
+
   let right = -gap;
   return tiers.map((tier, index) => {
-    const left = right + gap + forMark(tier, index);
+    const left = right + gap + forMark(tier, index) + Math.floor((wanted[index] ?? 0) * granted);
     right = left + tier.width;
     return { left, right };
   });
@@ -74,7 +83,8 @@ export function tiersOf(part: Part, sizes: ReadonlyMap<string, Size>, room: Size
   const marked = new Set(part.edges.filter(({ mark }) => mark).map(({ to }) => to));
   const tiers = Array.from({ length: Math.max(...cards.map(({ tier }) => tier)) + 1 }, (_, index): Tier => {
     const own = cards.filter(({ tier }) => tier === index);
-    return { width: Math.max(0, ...own.map(({ width }) => width)), hasMark: own.some(({ id }) => marked.has(id)) };
+    const arrivals = part.edges.filter(({ to }) => own.some(({ id }) => id === to)).length;
+    return { width: Math.max(0, ...own.map(({ width }) => width)), hasMark: own.some(({ id }) => marked.has(id)), arrivals };
   });
   const spans = spansOf(tiers, blockHeight, room);
   const spanOf = new Map(cards.map(({ id, tier }) => [id, spans[tier]]));
