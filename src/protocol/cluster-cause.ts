@@ -99,6 +99,9 @@ export type CauseStop =
   | { readonly type: 'container'; readonly node: string; readonly name: string }
   /** A machine, a Service or an object below the machines, by its key. */
   | { readonly type: 'object'; readonly key: string }
+  /** The image registry that a node asks, and the storage that makes a claim's disk. They are drawn only while they take part. */
+  | { readonly type: 'registry'; readonly node: string }
+  | { readonly type: 'storage' }
   /** The barrier at which the API server judges a request. */
   | { readonly type: 'gate' };
 

@@ -155,6 +155,12 @@ test('a selector finds its labels, and an address joins or leaves only with its 
   ]);
 });
 
+test('a pull that fails goes to the registry and back, and never to the pod', () => {
+  const motion = play(new PlayedCluster(), 'run db --image=postgres:177');
+
+  expect([cueWith(motion, 'pull').way, cueWith(motion, 'failToPull').way]).toEqual(['kubelet registry', 'registry kubelet']);
+});
+
 test('a policy reaches its pod before the fence appears', () => {
   const policy = { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'closed' }, spec: { podSelector: {} } };
   const cue = cueWith(play(new PlayedCluster(), apply(yamlOf(pod('api', SLEEPER))), apply(yamlOf(policy))), 'allowNone');

@@ -36,7 +36,7 @@ test('pods that overlap in time are created, placed and started together', () =>
 
   expect(deedsOf(motion)).toEqual(['creates Deployment web', 'creates 3 pods', place, place, 'pulls nginx:1.27', 'starts nginx']);
   expect(actsOf(motion).map(({ cause }) => cause.route.map(({ type }) => type).join(' '))).toEqual([
-    'client apiServer',
+    'client apiServer controllers',
     'controllers apiServer scheduler',
     'scheduler',
     'scheduler apiServer kubelet',

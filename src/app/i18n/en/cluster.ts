@@ -149,6 +149,7 @@ export default {
     withDetail: '{{sentence}} ({{detail}})',
     seconds: '{{seconds}} s',
     minutes: '{{minutes}} min',
+    outside: { registry: 'registry', storage: 'storage' },
     timePasses: 'time passes',
     recalled: 'Why: {{actor}}',
     probe: { liveness: 'kubelet: liveness probe', readiness: 'kubelet: readiness probe', startup: 'kubelet: startup probe' },

@@ -133,6 +133,7 @@ export default {
     withDetail: '{{sentence}}（{{detail}}）',
     seconds: '{{seconds}} 秒',
     minutes: '{{minutes}} 分钟',
+    outside: { registry: '镜像仓库', storage: '存储系统' },
     timePasses: '时间流逝',
     recalled: '起因：{{actor}}',
     probe: { liveness: 'kubelet 的存活探针', readiness: 'kubelet 的就绪探针', startup: 'kubelet 的启动探针' },

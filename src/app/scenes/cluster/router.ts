@@ -14,6 +14,7 @@ import { WIRED_GAP_PX } from './grid.ts';
 import type { ClusterLayout } from './layout.ts';
 import { type Line, arch, bend } from './lines.ts';
 import { DOOR_PX, type PlacedMachine, SIDE_LANE_PX } from './machine-layout.ts';
+import { outsideBoxOf } from './outside-stops.ts';
 import type { ClusterScene } from './scene.ts';
 import { type Tile, containerId, podKeysOf } from './tiles.ts';
 
@@ -357,6 +358,7 @@ export class Router {
   boxOf(stop: CauseStop): Box | undefined {
     if (stop.type === 'pod' || stop.type === 'container') return this.tileOf(stop)?.shape;
     if (stop.type === 'object') return this.places.get(stop.key)?.shape ?? this.shelfShapeOf(stop.key);
+    if (stop.type === 'registry' || stop.type === 'storage') return outsideBoxOf(stop, this.layout);
     if (stop.type === 'gate') return this.layout.controlPlane.gate;
     if ('node' in stop) return this.machineOf(stop.node)?.[stop.type === 'kubelet' ? 'kubelet' : 'agent'];
     return this.layout.controlPlane.homes[stop.type].figure;

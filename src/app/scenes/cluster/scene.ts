@@ -180,12 +180,13 @@ function podToOpen(tiles: readonly PodTile[], answer: ClusterAnswer, selected: s
   );
 }
 
-/** Settings open the only pod that has any, so that each of its copies can be seen. A replacement takes over once it is on a node. */
+/** Settings open the only pod that has any, so that each of its copies can be seen. It closes as soon as a replacement exists. */
 function podWithCopies(tiles: readonly PodTile[], { workloads }: ClusterAnswer, { copies }: Shelf, layers: Layers): PodTile | undefined {
   const users = tiles.filter(({ look, pod }) => look !== 'ghost' && copyGroupsIn(copies, pod.key).length > 0);
   const { replicas } = workloads.find(({ workload }) => users.every((tile) => tile.workload === workload)) ?? {};
   const isAlone = users.length === 1 || replicas === 1;
-  return isAlone && !layers.has('claims') ? users.findLast(({ pod }) => pod.node !== '') : undefined;
+  const newest = users.at(-1);
+  return isAlone && !layers.has('claims') && newest?.pod.node !== '' ? newest : undefined;
 }
 
 function nodesOnRoute(request: ClusterRequest | undefined, { pods }: Model): readonly string[] {

@@ -59,7 +59,8 @@ function insidePod(from: PodStop, to: PodStop, router: Router): Line | undefined
 
 /** Returns the line from a Service to a pod, or from an object below the machines to a pod, a kubelet, the API server or its barrier. */
 function fromObject(key: string, to: CauseStop, router: Router): Line | undefined {
-  const { controlPlane } = router.layout;
+  if (to.type === 'apiServer') return toApiServer(key, router);
+
   const [entrance, shape] = [router.placeOf(key), router.shelfShapeOf(key)];
 
   if (to.type === 'pod') {
@@ -70,10 +71,8 @@ function fromObject(key: string, to: CauseStop, router: Router): Line | undefine
 
   const end = router.boxOf(to);
   if (!shape || !end) return undefined;
-  if (to.type !== 'apiServer') return bend(topOf(shape), to.type === 'gate' ? centreOf(end) : footOf(end));
-
-  const { box } = controlPlane.homes.apiServer;
-  return bend(topOf(shape), { x: rightOf(box) - box.height / 2, y: bottomOf(box) });
+  if (to.type === 'storage') return [rightOf(shape), end.x].map((x) => ({ x, y: centreOf(end).y }));
+  return bend(topOf(shape), to.type === 'gate' ? centreOf(end) : footOf(end));
 }
 
 /** Returns the line from a figure on a machine to a pod. In the opened pod, it goes on to the place that the stop names. */
@@ -82,8 +81,26 @@ function toPod(from: CauseStop, to: PodStop, router: Router): Line | undefined {
   return line?.[0] && point ? bend(line[0], point) : line;
 }
 
+function toRegistry(kubelet: CauseStop, registry: CauseStop, router: Router): Line | undefined {
+  const [start, end] = [router.boxOf(kubelet), router.boxOf(registry)];
+  return start && end && [topOf(start), { x: topOf(start).x, y: bottomOf(end) }];
+}
+
+/** Returns the line from an object to the API server that has stored it. That of a claim and its volume is the claim's. */
+function toApiServer(key: string, router: Router): Line | undefined {
+  const { controlPlane, shelf } = router.layout;
+  const { box } = controlPlane.homes.apiServer;
+  const x = rightOf(box) - box.height / 2;
+  const [below, above] = [shelf.items.find(({ item }) => item.object.key === key)?.shape, router.placeOf(key)?.shape];
+
+  if (below) return bend(topOf(below), { x, y: bottomOf(box) });
+  return above && bend({ x: above.x + box.height / 2, y: bottomOf(above) }, { x, y: box.y });
+}
+
 /** Returns the line between two stops of a route. Undefined if one of them is not drawn. */
 export function legBetween(from: CauseStop, to: CauseStop, router: Router): Line | undefined {
+  if (from.type === 'registry') return toRegistry(to, from, router)?.toReversed();
+  if (to.type === 'registry') return toRegistry(from, to, router);
   if (from.type === 'object') return fromObject(from.key, to, router);
   if (to.type === 'object') return fromObject(to.key, from, router)?.toReversed();
 

@@ -2,8 +2,11 @@
 import type { ClusterCause, DeedCode } from '#protocol/cluster-cause.ts';
 import { type Box, clamp } from '../../diagram/curve.ts';
 import { shortPodName } from '../../diagram/names.ts';
+import { rightOf } from '../boxes.ts';
 import type { Layers } from '../layers.ts';
+import type { ClusterLayout } from '../layout.ts';
 import type { Line } from '../lines.ts';
+import type { CauseLeg } from './layout.ts';
 
 export type TokenKind = 'record' | 'object' | 'request' | 'probe' | 'start' | 'stop' | 'kill' | 'heartbeat' | 'value' | 'removed';
 
@@ -22,7 +25,7 @@ function kindOf({ kind, deed, carries }: ClusterCause): TokenKind {
   if (kind === 'create' || kind === 'schedule') return 'record';
   if (kind === 'probe' || kind === 'heartbeat') return kind;
   if (kind === 'outOfMemory' || deed.code === 'killSignal') return 'kill';
-  if (deed.code === 'loseEndpoint') return 'removed';
+  if (deed.code === 'loseEndpoint' || deed.code === 'failToPull') return 'removed';
   if (carries || kind === 'autoscale' || kind === 'scale' || kind === 'pull') return 'value';
   if (kind === 'signal' || kind === 'delete' || kind === 'evict' || deed.code === 'deleteObject' || deed.code === 'backOff') return 'stop';
   return kind === 'start' || kind === 'restart' || kind === 'fault' ? 'start' : 'object';
@@ -57,10 +60,23 @@ export function tokenOf(cause: ClusterCause, layers: Layers): TokenLook {
   return { kind: kindOf(cause), text: text === '' ? undefined : inRows(text) };
 }
 
+const reachOf = (text: string): number => (Math.min(text.length, ROW_LETTERS) * LABEL_PX.letter + LABEL_PX.padding) / 2;
+
+/** A label would hide kubectl and the API server. So a command's sets out from the API server, and an answer's passes at their right. */
+export function labelWay({ kind, text }: TokenLook, legs: readonly CauseLeg[], { controlPlane }: ClusterLayout): Line {
+  const isLabel = text !== undefined && kind !== 'record';
+  const isCommand = isLabel && legs[0]?.from.type === 'client' && legs.length > 1;
+  const line = legs.slice(isCommand ? 1 : 0).flatMap(({ points }) => points);
+  if (!isLabel || legs.at(-1)?.to.type !== 'client') return line;
+
+  const leastX = rightOf(controlPlane.homes.apiServer.box) + reachOf(text);
+  return line.map(({ x, y }) => ({ x: Math.max(x, leastX), y }));
+}
+
 /** Returns the way of a token's middle. A label keeps far enough from the sides of the picture to be read whole. */
 export function wayWithin(bounds: Box, { kind, text }: TokenLook, line: Line): Line {
   if (text === undefined || kind === 'record') return line;
 
-  const reach = Math.min(bounds.width, Math.min(text.length, ROW_LETTERS) * LABEL_PX.letter + LABEL_PX.padding) / 2;
+  const reach = Math.min(bounds.width / 2, reachOf(text));
   return line.map(({ x, y }) => ({ x: clamp(x, bounds.x + reach, bounds.x + bounds.width - reach), y }));
 }

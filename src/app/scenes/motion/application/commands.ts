@@ -4,7 +4,6 @@ import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { type Change, type Effect, objectStop } from './effect.ts';
 
 const TABLE_HEADING = /^[A-Z][A-Z ()-]+$/;
-const SHORT_OUTPUT_LETTERS = 80;
 const TROUBLE = /error|fail/i;
 
 /** Lists the objects that lie below the machines. */
@@ -35,24 +34,26 @@ export function withWholeRoute(cause: ClusterCause, { after, acts }: Change): Cl
   const object = isStored ? shelfObjects(after.cluster).find((each) => each.kind === kind && each.name === name) : undefined;
   if (object) return { ...cause, route: [...route, objectStop(object.key)] };
 
-  // The objects that end at the API server share one token.
-  const sent = acts.flatMap(({ carries }) => carries ?? []);
-  return sent.length > 1 ? { ...cause, carries: sent.join(', ') } : cause;
+  const service = isStored && kind === 'Service' ? after.cluster.services.find((each) => each.name === name) : undefined;
+  if (service && acts.length === 1) return { ...cause, route: [...route, objectStop(service.key)] };
+
+  // The controllers watch the workloads. Several objects share one way, so their token has no content.
+  const isWorkload = isStored && after.cluster.workloads.some((each) => each.kind === kind && each.name === name);
+  if (isWorkload && acts.length === 1) return { ...cause, route: [...route, { type: 'controllers' }] };
+  return cause.kind === 'command' ? { ...cause, carries: undefined } : cause;
 }
 
 /**
- * Returns the first line that reports trouble, or else a short output whole. A long table gives its first column, and a long text its start.
+ * Returns the first line that reports trouble, or else the last line. A table's row means nothing without its heading, unless it has a message.
  *
  * Example: the row `43s   Warning   Failed   Pod/db   Failed to pull image` of a table with messages gives `Failed to pull image`.
  */
 function summaryOfOutput(output: string): string | undefined {
-  const all = output.split('\n').filter((line) => line.trim() !== '');
-  const heading = all.length > 1 ? all.slice(0, 1).find((line) => TABLE_HEADING.test(line)) : undefined;
-  const lines = all.slice(heading ? 1 : 0).map((line) => line.slice(Math.max(0, heading?.indexOf('MESSAGE') ?? 0)).trim());
+  const lines = output.split('\n').filter((line) => line.trim() !== '');
+  const [first = '', ...rows] = lines;
+  if (!TABLE_HEADING.test(first) || rows.length === 0) return lines.find((line) => TROUBLE.test(line)) ?? lines.at(-1);
 
-  const whole = lines.join(' / ').replaceAll(/\s+/g, ' ');
-  const names = heading && lines.length > 1 ? lines.map((line) => line.split(' ')[0]).join(', ') : undefined;
-  return lines.find((line) => TROUBLE.test(line)) ?? (whole.length > SHORT_OUTPUT_LETTERS ? (names ?? whole) : whole || undefined);
+  return first.includes('MESSAGE') ? rows.find((row) => TROUBLE.test(row))?.slice(first.indexOf('MESSAGE')) : undefined;
 }
 
 /** A request from a pod is played as a call, and one that RBAC judges ends at the barrier. Neither needs an answer of this kind. */

@@ -3,7 +3,7 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterDisk } from '#protocol/cluster.ts';
 import type { PodSummary } from '#protocol/index.ts';
 import { fileName } from '../deaths.ts';
-import { type Change, type Effect, PLAIN, kubeletOf, objectStop, stopAt, targetOf } from './effect.ts';
+import { type Change, type Effect, PLAIN, isInternalFile, kubeletOf, objectStop, stopAt, targetOf } from './effect.ts';
 
 export const diskIn = ({ disks }: ClusterAnswer, key: string): ClusterDisk | undefined => disks.find((each) => each.key === key);
 
@@ -25,8 +25,8 @@ function provision({ before, after }: Change): Effect {
 
   const causes = bound.map(({ key, name, size, beganEmpty }): ClusterCause => {
     const words = { actor: { type: 'object', name: `PVC ${name}` }, deed: { code: beganEmpty ? 'getNewDisk' : 'getVolume' } } as const;
-    const route = [{ type: 'apiServer' } as const, objectStop(key)];
-    return { ...PLAIN, ...words, kind: 'provision', target: { type: 'other', name }, route, carries: `PersistentVolume ${size}` };
+    const route = [{ type: beganEmpty ? 'storage' : 'apiServer' } as const, objectStop(key)];
+    return { ...PLAIN, ...words, kind: 'provision', target: { type: 'other', name }, route, carries: size };
   });
   const copyPart: Effect['copyPart'] = (base, source) =>
     withDiskFields(base, source, ({ state, claim, volume, reach, zone, beganEmpty }) => ({
@@ -42,7 +42,7 @@ function provision({ before, after }: Change): Effect {
 
 /** A disk is known by its newest line, such as `diary: Monday`, or else by its name and size. */
 function contentOf({ name, size, files: [file] }: ClusterDisk): string {
-  return file ? [fileName(file), ...file.lastLines.slice(-1)].join(': ') : `${name} ${size}`;
+  return file && !isInternalFile(file) ? [fileName(file), ...file.lastLines.slice(-1)].join(': ') : `${name} ${size}`;
 }
 
 function mounting({ before, after, acts, inputIndex }: Change): Effect {

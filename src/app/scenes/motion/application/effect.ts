@@ -1,7 +1,7 @@
 // The types from which the application's events are made.
 import type { CauseStop, CauseTarget, ClusterCause, PlaceInPod } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
-import type { PodSummary } from '#protocol/index.ts';
+import type { PodSummary, VolumeFile } from '#protocol/index.ts';
 import type { Model } from '../../model.ts';
 
 export interface ClusterSnapshot {
@@ -40,5 +40,8 @@ export const objectStop = (key: string): CauseStop => ({ type: 'object', key });
 
 /** The fields that most of the application's causes share. They stand for a change of state, and not for single messages. */
 export const PLAIN = { tone: 'now', messageIds: [] } as const;
+
+/** A server's process ID, and the file in which a simulated database counts its records, would tell a student nothing. */
+export const isInternalFile = ({ path }: VolumeFile): boolean => path.endsWith('.pid') || path.endsWith('wheelhouse-records');
 
 export const isStart = ({ kind }: ClusterCause): boolean => kind === 'start' || kind === 'restart';

@@ -16,6 +16,7 @@ import { diskEffects } from './disks.ts';
 import type { Change, ClusterSnapshot, Effect } from './effect.ts';
 import { endpointEffects } from './endpoints.ts';
 import { policyEffects } from './policies.ts';
+import { withFailedPullRoute } from './pulls.ts';
 import { autoscalerEffects, memoryEffects, withinMemoryLimits } from './resources.ts';
 import { copyEffects } from './settings.ts';
 import { writeEffects } from './writes.ts';
@@ -78,7 +79,7 @@ function splitChange(change: Change, event: ReachedSnapshot['event'], counts: Ma
   const effects = FINDERS.flatMap((find) => find(change)).filter((effect) => countEffect(effect, counts));
   const [early, late] = [effects.filter(({ when }) => when === 'before'), effects.filter(({ when }) => when === 'after')];
 
-  const own = event?.type === 'act' ? { ...event, causes: event.causes.map((cause) => withWholeRoute(cause, change)) } : event;
+  const own = event?.type === 'act' ? { ...event, causes: change.acts.map((cause) => withWholeRoute(cause, change)) } : event;
   return [...leadUp(early, change), ...followUp(late, change, own)];
 }
 
@@ -86,6 +87,8 @@ export function withApplicationEvents(snapshots: Snapshots): Snapshots {
   const { start } = snapshots;
   if (!hasCluster(start)) return snapshots;
 
+  const events = snapshots.steps.flatMap(({ reached }) => reached.map(({ event }) => event));
+  const allActs = events.flatMap((event) => (event?.type === 'act' ? event.causes : []));
   const counts = new Map<string, number>();
   let before = start;
 
@@ -95,7 +98,8 @@ export function withApplicationEvents(snapshots: Snapshots): Snapshots {
 
     const after = event?.type === 'wait' ? withinMemoryLimits(snapshot, before) : snapshot;
     const { causes: acts = [], inputIndex, printed } = event?.type === 'act' ? event : {};
-    const change = { start, before, after, acts, inputIndex, printed };
+    const routed = acts.map((act) => withFailedPullRoute(act, allActs));
+    const change = { start, before, after, acts: routed, inputIndex, printed };
     before = after;
     return splitChange(change, event, counts);
   };

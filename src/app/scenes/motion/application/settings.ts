@@ -62,7 +62,10 @@ export function copyEffects(change: Change): readonly Effect[] {
   if (!first) return [];
 
   const words = wordsOf(first, copies, change);
-  const causes = copies.slice(0, TOKENS_MAX).map(({ pod, group: { container, path }, copy }): ClusterCause => {
+  // Where tokens overlap, the last one is on top.
+  const isSecret = ({ copy }: NewCopy): number => Number(copy.source.startsWith('secrets/'));
+  const carried = copies.slice(0, TOKENS_MAX).toSorted((a, b) => isSecret(a) - isSecret(b));
+  const causes = carried.map(({ pod, group: { container, path }, copy }): ClusterCause => {
     const route = [objectStop(copy.source), kubeletOf(pod), stopAt(pod, { type: 'copy', name: copy.name, container, path })];
     return { ...PLAIN, ...words, kind: 'copy', actor: { type: 'kubelet' }, target: targetOf(pod), route, carries: shownValue(copy) };
   });

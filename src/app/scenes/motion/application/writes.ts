@@ -4,7 +4,7 @@ import type { ClusterAnswer, ClusterDisk } from '#protocol/cluster.ts';
 import type { PodParts, PodSummary, VolumeFile } from '#protocol/index.ts';
 import { fileName } from '../deaths.ts';
 import { diskIn, withDiskFields } from './disks.ts';
-import { type Change, type Effect, PLAIN, objectStop, stopAt, targetOf } from './effect.ts';
+import { type Change, type Effect, PLAIN, isInternalFile, objectStop, stopAt, targetOf } from './effect.ts';
 
 interface Write {
   readonly pod: PodSummary;
@@ -17,10 +17,10 @@ interface Write {
   readonly earlier: readonly VolumeFile[];
 }
 
-/** Returns no cause if the newest file is as it was, has only lost lines, or holds a server's process ID. */
+/** Returns no cause if the newest file is as it was, has only lost lines, or is internal. */
 function causeOf({ pod, container, to, detail, files: [file], earlier }: Write): ClusterCause | [] {
   const old = earlier.find(({ path }) => path === file?.path);
-  if (!file || file.path.endsWith('.pid') || (old && file.lastLines.every((line, index) => line === old.lastLines[index]))) return [];
+  if (!file || isInternalFile(file) || (old && file.lastLines.every((line, index) => line === old.lastLines[index]))) return [];
 
   const isWholeFile = !old && file.lastLines.length !== 1;
   return {

@@ -2,9 +2,10 @@
 import type { ReactNode } from 'react';
 import type { CauseAmount, CauseStop } from '#protocol/cluster-cause.ts';
 import type { CauseLeg } from '#app/scenes/cluster/cause/layout.ts';
-import { tokenOf, wayWithin } from '#app/scenes/cluster/cause/tokens.ts';
+import { labelWay, tokenOf, wayWithin } from '#app/scenes/cluster/cause/tokens.ts';
 import { CORNER_PX, lineLength, pathText } from '#app/scenes/cluster/lines.ts';
 import type { Span } from '#app/scenes/motion/motion.ts';
+import { outsideBoxOf } from '#app/scenes/cluster/outside-stops.ts';
 import { identityOf } from '#app/state/identity.ts';
 import { inspectMessage } from '../../actions/inspect.ts';
 import { ActorFigure } from '../shapes/ActorFigure.tsx';
@@ -12,6 +13,7 @@ import { useProgress } from '../useProgress.ts';
 import { Arrow } from './Arrow.tsx';
 import styles from './Cause.module.css';
 import { ORIGIN, boxStyle, useDrawing } from './context.ts';
+import { useClusterText } from './texts.ts';
 import { Token, Trail } from './Token.tsx';
 import type { DrawnCauses, RoutedCause } from './useCause.ts';
 import { Rows } from './Words.tsx';
@@ -54,8 +56,9 @@ function partOf(legs: readonly CauseLeg[], index: number): readonly [number, num
 }
 
 function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause): ReactNode {
-  // An arrow to a copy or a file would strike through the value that has just arrived.
-  const endsOnValue = ({ to }: CauseLeg): boolean => to.type === 'pod' && to.place !== undefined && to.place.type !== 'container';
+  // An arrow into the opened pod would strike through its words.
+  const { opened } = useDrawing().scene;
+  const endsOnValue = ({ to }: CauseLeg): boolean => to.type === 'pod' && to.place !== undefined && to.uid === opened?.id;
 
   return (passesGate ? [] : placed.legs.filter((leg) => !endsOnValue(leg))).map((leg, index) => (
     <g key={index} data-from={stopText(leg.from)} data-to={stopText(leg.to)}>
@@ -72,7 +75,7 @@ function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause
 function CauseToken({ route: { cause, placed }, span }: { readonly route: RoutedCause; readonly span: Span }): React.JSX.Element {
   const { scene, layout } = useDrawing();
   const look = tokenOf(cause, scene.layers);
-  const line = placed.legs.flatMap(({ points }) => points);
+  const line = labelWay(look, placed.legs, layout);
   const path = pathText(wayWithin(layout.bounds, look, line), CORNER_PX.square);
   return <Token {...look} path={path} span={span} identity={'workload' in cause.target ? identityOf(cause.target.workload) : undefined} />;
 }
@@ -124,6 +127,24 @@ function BubbleTail({ cause, bubble }: NonNullable<DrawnCauses['words']>): React
       </svg>
     )
   );
+}
+
+/** Names the services outside the cluster that take part. */
+function OutsideTags({ routes }: Pick<DrawnCauses, 'routes'>): ReactNode {
+  const t = useClusterText();
+  const { layout } = useDrawing();
+  const stops = routes.flatMap(({ cause }) => cause.route.filter((stop) => stop.type === 'registry' || stop.type === 'storage'));
+
+  return stops.map((stop, index) => {
+    const box = outsideBoxOf(stop, layout);
+    return (
+      box && (
+        <b key={index} className={styles['outside']} style={boxStyle(box)} aria-hidden>
+          {t(`cause.outside.${stop.type}`)}
+        </b>
+      )
+    );
+  });
 }
 
 /** Writes a sum from left to right while its cue begins. */
@@ -178,6 +199,7 @@ export function Causes({ routes, words, actors, hasLeft }: DrawnCauses & { reado
         <svg style={boxStyle(ORIGIN)} aria-hidden>
           {!travel && routes.map((route, index) => <Arrows key={index} {...route} />)}
         </svg>
+        <OutsideTags routes={routes} />
         {hasLeft && <Travel routes={routes} />}
         {hasClient && (
           <ActorFigure

@@ -1,0 +1,17 @@
+// The places of the services outside the cluster that take part in an event.
+import type { CauseStop } from '#protocol/cluster-cause.ts';
+import type { Box } from '../diagram/curve.ts';
+import { rightOf } from './boxes.ts';
+import type { ClusterLayout } from './layout.ts';
+
+type OutsideStop = Extract<CauseStop, { type: 'registry' | 'storage' }>;
+
+const TAG_PX = { width: 84, height: 24 };
+
+/** A registry sits on the top right corner of the machine that asks it, and the storage at the right end of the shelf. */
+export function outsideBoxOf(stop: OutsideStop, { machines, shelf, area }: ClusterLayout): Box | undefined {
+  if (stop.type === 'storage') return shelf.items[0] && { ...TAG_PX, x: rightOf(area) - TAG_PX.width, y: shelf.items[0].box.y };
+
+  const box = machines.find(({ machine }) => machine.members.includes(stop.node))?.box;
+  return box && { ...TAG_PX, x: rightOf(box) - TAG_PX.width, y: box.y };
+}
