@@ -31,7 +31,7 @@ test('the student places a queue by dragging and by keyboard, and is compared wi
   await expect(page.getByTestId('seat-question')).toContainText('Wait');
   await page.getByRole('button', { name: 'Wait' }).click();
 
-  await expect(page.getByTestId('game-student')).toContainText('5 of 5 placed');
+  await expect(page.getByTestId('game-student')).toContainText('5 of 5 pods have a node');
   await expect(page.getByTestId('game-scheduler')).toContainText('Pending: db');
   await expect(page.getByTestId('game-result')).toContainText('You placed more pods');
   await expectAccessible(page, '[data-testid=game]');

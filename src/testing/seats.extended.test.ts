@@ -147,6 +147,34 @@ test.each(ROUND_NAMES)('doing what the real parts would do finishes the round %s
   expect(captionFaults(player.frames)).toEqual([]);
 });
 
+test('a seat is neither lost nor over while an order or an event is on its way', () => {
+  const player = SeatPlayer.inRound('controller');
+  const statesDuring = (action: SeatAction<UserInput>) => {
+    player.submitInput({ type: 'seat', action });
+    return Array.from({ length: 3 }, () => {
+      player.send({ type: 'advance', us: 1_000_000, maxMessages: 1 });
+      return player.seat;
+    });
+  };
+
+  player.play('create', 'wait', 'wait', 'create', 'wait');
+  expect(player.seat.hasEvents).toBe(true);
+  for (const seat of statesDuring({ type: 'wait' })) expect(seat).toMatchObject({ hasEvents: false, isOver: false });
+  player.play('leave');
+  for (const seat of statesDuring({ type: 'take', parts: ['scheduler'] })) expect(seat.isLost).toBe(false);
+});
+
+test('with three seats, a pod that is wrongly left Pending stays with the scheduler, and the Deployment shows it once it runs', () => {
+  const player = SeatPlayer.inRound('flow');
+  expect(player.play('create', 'leavePending')).toMatchObject({ code: 'stillFits' });
+  expect(player.seat).toMatchObject({ isOver: false, knowledge: { part: 'scheduler' } });
+
+  player.play('node-1', 'mount', 'sandbox', 'pull', 'start', 'report');
+  expect(player.seat.isOver).toBe(true);
+  const picture = player.host.handle({ type: 'query', query: { type: 'cluster', showSystem: false } });
+  expect(picture).toMatchObject({ workloads: [{ progress: { wanted: 1, ready: 1 } }] });
+});
+
 test('a seat can be taken with three control planes, and is lost when its part stops', () => {
   const player = new SeatPlayer(withControlPlanes(DEFAULT_CONFIG, 3));
   player.play({ type: 'take', parts: ['scheduler'] });

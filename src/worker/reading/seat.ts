@@ -24,6 +24,8 @@ export interface SeatRecord {
   /** The events of the round that have not happened yet. Undefined outside a round. */
   readonly events: readonly UserInput[] | undefined;
   readonly turns: readonly RecordedTurn[];
+  /** Until then, the last order or event may still be on its way to the parts. */
+  readonly arrivesUs: number;
   /** Set when the user leaves: whether the round was over. */
   readonly wasOver?: boolean;
 }

@@ -3,7 +3,8 @@ import { listOf } from '#lib/base/short-list.ts';
 import { taintedNodes } from '../../reading/daemon-nodes.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import type { ClusterWorkload, WorkloadProgress } from '#protocol/cluster.ts';
-import { isConditionTrue } from '#sim/api/conditions.ts';
+import { workloadOf } from '#lib/kubernetes/workload.ts';
+import { isConditionTrue, isPodReady } from '#sim/api/conditions.ts';
 import type {
   CronJob,
   DaemonSet,
@@ -19,6 +20,7 @@ import { matchesLabelSelector } from '#sim/api/selectors.ts';
 import { refusalsOf } from '../../diagnosis/workloads/refusals.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { summaryKey } from '../../reading/object-summary.ts';
+import { seatIn } from '../../reading/seat.ts';
 import { templateOf } from '../apps/cluster.ts';
 import { firstRevisionAfter } from './labels.ts';
 import { type Sources, workloadOfPods } from './sources.ts';
@@ -82,10 +84,21 @@ function budgetOf(cluster: ClusterReader, workload: ApiObject): ClusterWorkload[
   return found && { needed: found.status?.desiredHealthy ?? 0, allowed: found.status?.disruptionsAllowed ?? 0 };
 }
 
-function describeWorkload({ cluster, isDetailed }: Sources, workload: ApiObject): ClusterWorkload {
+/** Counts the ready pods while the user is the ReplicaSet controller, because nobody writes the status then. */
+function countedProgress({ kernel, pods, isDetailed }: Sources, workload: ApiObject): WorkloadProgress {
+  const progress = progressOf(workload);
+  const seat = seatIn(kernel)?.facts;
+  if (progress.type !== 'replicas' || !isDetailed || !seat?.parts.includes('controller') || seat.isLeft) return progress;
+
+  const own = workloadOfPods(workload);
+  return { ...progress, ready: pods.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp && workloadOf(pod) === own).length };
+}
+
+function describeWorkload(sources: Sources, workload: ApiObject): ClusterWorkload {
+  const { cluster, isDetailed } = sources;
   const { apiVersion, kind, metadata } = workload;
   const tainted = kind === 'DaemonSet' ? taintedNodes(cluster, workload as DaemonSet) : undefined;
-  const progress = { ...progressOf(workload), ...(tainted && { skipped: listOf(tainted.nodes) }) };
+  const progress = { ...countedProgress(sources, workload), ...(tainted && { skipped: listOf(tainted.nodes) }) };
   const autoscaler = autoscalerOf(cluster, workload);
   const budget = budgetOf(cluster, workload);
   const partition = kind === 'StatefulSet' ? (workload as StatefulSet).spec?.updateStrategy?.rollingUpdate?.partition : undefined;

@@ -77,7 +77,7 @@ export function seatAnswer(session: Session, { chosen, compares }: SeatQuery): S
   const reading = readSeat(kernel, record, chosen);
   const { knowledge, hasWork } = reading;
   const isWatchBehind = states.some(({ seat }) => seat.isHolding);
-  const isLost = !facts.isLeft && states.length === 0;
+  const isLost = !facts.isLeft && states.length === 0 && kernel.nowUs >= record.arrivesUs;
   const isOver = isRoundOver(kernel, record, reading);
   const comparison = compares && (isOver || facts.isLeft) ? compare(session, record) : undefined;
 

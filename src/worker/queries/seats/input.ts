@@ -1,4 +1,5 @@
 // Translates a seat's input into the messages for the parts, and into the next record of the seat.
+import { SECOND_US } from '#lib/base/time.ts';
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { SEAT_PARTS, type SeatAction, type SeatMove, type SeatPart, type TakeSeat } from '#protocol/seat-inputs.ts';
@@ -68,7 +69,8 @@ function take(kernel: Kernel, { parts: asked, node, round, events }: TakeSeat<Us
 
   const [first, ...later] = events ?? [];
   const facts = { parts, node, round, position: kernel.delivered, isLeft: false };
-  return toCluster('take', { facts, actors, events: events && later, turns: [] }, orders, first && translate(first));
+  const record = { facts, actors, events: events && later, turns: [], arrivesUs: kernel.nowUs + SECOND_US };
+  return toCluster('take', record, orders, first && translate(first));
 }
 
 function wait(kernel: Kernel, record: SeatRecord, translate: Translate): Translated {
@@ -78,7 +80,8 @@ function wait(kernel: Kernel, record: SeatRecord, translate: Translate): Transla
   const turn: RecordedTurn = { part: reading.knowledge.part, deed: undefined, request: undefined, verdict, position: kernel.delivered };
 
   const event = isWatchBehind ? undefined : record.events?.[0];
-  const next = { ...record, events: event ? record.events?.slice(1) : record.events, turns: [...record.turns, turn] };
+  const rest = event ? { events: record.events?.slice(1), arrivesUs: kernel.nowUs + SECOND_US } : { arrivesUs: kernel.nowUs };
+  const next = { ...record, ...rest, turns: [...record.turns, turn] };
   return toCluster('wait', next, ordersTo(record.actors, { type: 'wait' }), event && translate(event));
 }
 

@@ -98,12 +98,14 @@ function knownNodes(state: SchedulerState, pod: Pod | undefined): readonly Known
 }
 
 /** Returns where the user has sent a pod since the last wait, or '' if they have left it Pending. */
-function sentTo({ turns }: SeatRecord, key: string): string | undefined {
+function sentTo({ turns, facts }: SeatRecord, key: string): string | undefined {
   const lastWait = turns.findLastIndex(({ request }) => !request);
   const own = turns.findLastIndex(({ part, request }) => part === 'scheduler' && request?.key === key);
   const request = turns[own]?.request;
 
   if (request?.type === 'bind') return own > lastWait ? request.node : undefined;
+  // The next seat would get no pod, so the user has another try.
+  if (facts.parts.includes('kubelet') && turns[own]?.verdict.isMistake) return undefined;
   return request && '';
 }
 
@@ -165,6 +167,6 @@ export function readSeat(kernel: Kernel, record: SeatRecord, chosen?: string): R
 
 export function isRoundOver(kernel: Kernel, record: SeatRecord, { hasWork }: Reading): boolean {
   const states = seatedStates(kernel, record);
-  const isWatchCurrent = states.length > 0 && states.every(({ seat }) => !seat.isHolding);
+  const isWatchCurrent = kernel.nowUs >= record.arrivesUs && states.length > 0 && states.every(({ seat }) => !seat.isHolding);
   return record.wasOver ?? (record.events?.length === 0 && record.turns.length > 0 && isWatchCurrent && !hasWork);
 }

@@ -2,7 +2,7 @@
 import { useTranslation } from 'react-i18next';
 import { groupBy } from '#lib/base/group-by.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
-import type { SeatResult, SeatState } from '#protocol/seats.ts';
+import type { SeatDeed, SeatResult, SeatState } from '#protocol/seats.ts';
 import { deedText } from './Verdict.tsx';
 import styles from './Seat.module.css';
 
@@ -35,26 +35,31 @@ function Placement({ pods }: { readonly pods: Pods }): React.JSX.Element {
   );
 }
 
+/** A line without a deed is a wait that was a mistake. */
+interface Line {
+  readonly deed: SeatDeed | undefined;
+  readonly isMistake?: boolean;
+}
+
 interface SideProps {
   readonly title: string;
-  readonly result: SeatResult;
-  /** For each deed. */
-  readonly mistakes?: readonly boolean[];
+  readonly lines: readonly Line[];
+  readonly pods: Pods;
   readonly showsPlacement: boolean;
   readonly testId: string;
 }
 
-function Side({ title, result: { deeds, pods }, mistakes = [], showsPlacement, testId }: SideProps): React.JSX.Element {
+function Side({ title, lines, pods, showsPlacement, testId }: SideProps): React.JSX.Element {
   const { t } = useTranslation('seats');
   return (
     <div className={styles['side']} data-testid={testId}>
       <h4>{title}</h4>
-      <small>{t('comparison.moves', { count: deeds.length })}</small>
+      <small>{t('comparison.moves', { count: lines.length })}</small>
       <ol>
-        {deeds.slice(0, DEEDS_MAX).map((deed, index) => (
-          <li key={index} data-mistake={mistakes[index] || undefined}>
-            {deedText(deed, t)}
-            {mistakes[index] && ' ✕'}
+        {lines.slice(0, DEEDS_MAX).map(({ deed, isMistake }, index) => (
+          <li key={index} data-mistake={isMistake || undefined}>
+            {deed ? deedText(deed, t) : t('comparison.waited')}
+            {isMistake && ' ✕'}
           </li>
         ))}
       </ol>
@@ -72,19 +77,21 @@ export function Comparison({ seat: { parts, turns }, comparison: { user, real } 
   const { t } = useTranslation('seats');
   const only = parts.length === 1 ? parts[0] : undefined;
   const showsPlacement = only === 'scheduler';
-  const mistakes = turns.filter(({ deed }) => deed).map(({ verdict }) => verdict.isMistake);
+  const own = turns.map(({ deed, verdict: { isMistake } }) => ({ deed, isMistake })).filter(({ deed, isMistake }) => deed ?? isMistake);
+  const realLines = real.deeds.map((deed) => ({ deed }));
   const lead = showsPlacement ? user.pods.filter(isPlaced).length - real.pods.filter(isPlaced).length : 0;
+  const more = own.some(({ deed, isMistake }) => isMistake && deed?.type === 'bind') ? 'comparison.moreByMistake' : 'comparison.more';
   const realTitle = only ? t('comparison.real', { part: t(`part.${only}`) }) : t('comparison.realParts');
 
   return (
     <div className={styles['section']} data-testid="seat-comparison">
       <p className={styles['lesson']} data-testid="game-result">
-        {t(`comparison.lesson.${only ?? 'all'}`)} {lead !== 0 && t(lead > 0 ? 'comparison.more' : 'comparison.fewer')}
+        {t(`comparison.lesson.${only ?? 'all'}`)} {lead !== 0 && t(lead > 0 ? more : 'comparison.fewer')}
       </p>
       <h3>{t('comparison.title')}</h3>
       <div className={styles['sides']}>
-        <Side title={t('comparison.user')} result={user} mistakes={mistakes} showsPlacement={showsPlacement} testId="game-student" />
-        <Side title={realTitle} result={real} showsPlacement={showsPlacement} testId="game-scheduler" />
+        <Side title={t('comparison.user')} lines={own} pods={user.pods} showsPlacement={showsPlacement} testId="game-student" />
+        <Side title={realTitle} lines={realLines} pods={real.pods} showsPlacement={showsPlacement} testId="game-scheduler" />
       </div>
     </div>
   );

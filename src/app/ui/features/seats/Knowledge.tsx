@@ -49,7 +49,7 @@ function PodToPlace({ pod: { name, workload, requests, asks, sentTo } }: { reado
       <b>
         <Shape kind="record" /> {shortPodName(name)}
       </b>
-      <span>{t('requests', { amounts: amountsText(requests) })}</span>
+      <span>{requests.cpu + requests.memory > 0 ? t('requests', { amounts: amountsText(requests) }) : t('noRequests')}</span>
       {asks.map(({ kind, texts }) => (
         <span key={kind}>
           {t(`scheduling:situation.${kind}`)} <code>{texts.join(', ').replaceAll(/(topology\.)?kubernetes\.io\//g, '')}</code>

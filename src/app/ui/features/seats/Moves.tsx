@@ -36,7 +36,7 @@ function nodeFacts({ free, taints, labels, pods }: KnownNode, t: Translate): str
     ...taints.map((taint) => t('taint', { taint })),
     ...labels,
     ...(names.length > 0 ? [t('has', { pods: names.join(', ') })] : []),
-  ].join('; ');
+  ].join(';\n');
 }
 
 function moveOption({ id, move, lacksTarget, node }: OfferedMove, { hasWork, isWatchBehind }: SeatState, t: Translate): Option {

@@ -12,7 +12,7 @@ import { Comparison } from './Comparison.tsx';
 import { Knowledge, Watch } from './Knowledge.tsx';
 import { Moves } from './Moves.tsx';
 import { SeatTools } from './SeatTools.tsx';
-import { Verdict } from './Verdict.tsx';
+import { Verdict, jobText } from './Verdict.tsx';
 import styles from './Seat.module.css';
 
 const FIGURES = { controller: 'controllers', scheduler: 'scheduler', kubelet: 'kubelet' } as const;
@@ -64,7 +64,7 @@ export function SeatPanel(): ReactNode {
       <Heading seat={seat} />
       <div className={styles['body']} data-testid={seat.round && knowledge.part === 'scheduler' ? 'game' : undefined}>
         <div className={styles['facts']} tabIndex={0} role="region" aria-label={t(result ? 'comparison.title' : 'known')}>
-          {isAtWork && <p className={styles['job']}>{t(`job.${knowledge.part}`)}</p>}
+          {isAtWork && <p className={styles['job']}>{jobText(seat, t)}</p>}
           {isAtWork && <Knowledge knowledge={knowledge} onChoose={(key) => setChoice({ key, inputCount })} />}
           {isAtWork && <Watch seat={seat} />}
           {result && <Comparison seat={seat} comparison={result} />}

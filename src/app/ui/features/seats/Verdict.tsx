@@ -14,6 +14,10 @@ export function deedText(deed: SeatDeed | undefined, t: TFunction<'seats'>): str
   return t(`did.${deed?.type ?? 'nothing'}`, { name: shortPodName(deed?.name ?? ''), node: deed?.node ?? '' });
 }
 
+export function jobText({ parts, turns, knowledge }: SeatState, t: TFunction<'seats'>): string {
+  return t(`job.${parts.length > 1 && turns.length === 0 ? 'all' : knowledge.part}`);
+}
+
 function Sentence({ turn: { part, verdict } }: { readonly turn: SeatTurn }): React.JSX.Element {
   const { t } = useTranslation('seats');
   const { t: scheduling } = useTranslation('scheduling');
@@ -27,8 +31,9 @@ function Sentence({ turn: { part, verdict } }: { readonly turn: SeatTurn }): Rea
   );
 }
 
-export function Verdict({ seat: { turns, refusal, knowledge } }: { readonly seat: SeatState }): React.JSX.Element {
+export function Verdict({ seat }: { readonly seat: SeatState }): React.JSX.Element {
   const { t } = useTranslation('seats');
+  const { turns, refusal } = seat;
   const turn = turns.at(-1);
   const isVote = usePreferences(({ presenter }) => presenter);
   return (
@@ -40,7 +45,7 @@ export function Verdict({ seat: { turns, refusal, knowledge } }: { readonly seat
       ) : (
         turn?.deed && <code>{callOf(turn.deed)}</code>
       )}
-      {turn ? <Sentence turn={turn} /> : <p className={styles['firstWords']}>{t(isVote ? 'voteHint' : `job.${knowledge.part}`)}</p>}
+      {turn ? <Sentence turn={turn} /> : <p className={styles['firstWords']}>{isVote ? t('voteHint') : jobText(seat, t)}</p>}
     </div>
   );
 }
