@@ -3,6 +3,7 @@ import { isOnDisk } from '#app/state/address.ts';
 import type { ChapterMark } from '#protocol/index.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
 import { useLecture } from '#app/lectures/state.ts';
+import { isInSeat } from '#app/state/seat.ts';
 import { useWorld } from '#app/state/store.ts';
 import type { Chapter } from '#app/scenes/story/chapters.ts';
 import { type Cursor, START, placeAmongShown, stopAfter } from '#app/scenes/story/stops.ts';
@@ -30,12 +31,14 @@ import '../../kit/texts/demos.ts';
 
 function Detour(): React.JSX.Element {
   const { t } = useTranslation('demos');
+  // In a seat, the clicker makes the moves.
+  const isSeated = useWorld(({ model }) => isInSeat(model));
   return (
     <section className={styles['strip']} aria-label={t('strip')} data-testid="demo-detour" data-detour>
       <div className={styles['row']}>
         <p className={styles['heading']} role="status">
           <strong>{t('detour.title')}</strong>
-          <span>{t('detour.explain')}</span>
+          {!isSeated && <span>{t('detour.explain')}</span>}
         </p>
         <Button hint={t('detour.keepHint')} data-testid="demo-keep" onClick={() => void keepDetour()}>
           {t('detour.keep')}
