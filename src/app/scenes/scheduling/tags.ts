@@ -18,6 +18,9 @@ type PodCode =
   | 'noTolerations'
   | 'defaultSpread';
 
+/** A scheduling question draws a pod that has no attempt. */
+export type AskingPod = Pick<FoundAttempt, 'pod' | 'requests' | 'asks' | 'otherRequests'> & Partial<Pick<FoundAttempt, 'attempt'>>;
+
 export interface CardTag {
   readonly code: 'plain' | PodCode | 'taint' | 'softTaint' | 'noLabel' | 'hasVolume' | 'portTaken';
   readonly text: string;
@@ -52,7 +55,7 @@ const MAX_LISTED = 3;
 /** If the pod asks about more labels, a node shows a missing one only where that rules it out. */
 const MAX_WITH_MISSING = 2;
 
-function cpuAndMemoryTags({ pod, requests }: FoundAttempt): readonly CardTag[] {
+function cpuAndMemoryTags({ pod, requests }: AskingPod): readonly CardTag[] {
   return RESOURCES.filter((resource) => requests[resource] > 0).map((resource) => {
     const request = requests[resource];
     const text = requestText(resource, request);
@@ -64,7 +67,7 @@ function cpuAndMemoryTags({ pod, requests }: FoundAttempt): readonly CardTag[] {
   });
 }
 
-function requestTags(found: FoundAttempt): readonly CardTag[] {
+function requestTags(found: AskingPod): readonly CardTag[] {
   const others = Object.entries(found.otherRequests ?? {}).map(([name, amount]): CardTag => ({
     code: 'plain',
     text: requestText(name, amount),
@@ -74,7 +77,8 @@ function requestTags(found: FoundAttempt): readonly CardTag[] {
 }
 
 /** Lists the rules that decide although the manifest does not state them. */
-function impliedTags({ attempt, asks }: FoundAttempt): readonly CardTag[] {
+function impliedTags({ attempt, asks }: AskingPod): readonly CardTag[] {
+  if (!attempt) return [];
   const deciding = [...rejectingPlugins(attempt), ...decidingScores(attempt)];
   const implied = [
     { code: 'noTolerations', text: '', plugin: 'TaintToleration' },
@@ -84,7 +88,7 @@ function impliedTags({ attempt, asks }: FoundAttempt): readonly CardTag[] {
 }
 
 /** Lists the pod's requests and constraints. Those that the step checks or scores are lit. */
-export function podTags(found: FoundAttempt, step?: SceneStep): readonly CardTag[] {
+export function podTags(found: AskingPod, step?: SceneStep): readonly CardTag[] {
   const { priority, hostNetwork, containers = [], volumes = [] } = found.pod.spec ?? {};
   const constraints = found.asks.flatMap(({ kind, texts }) =>
     texts.map((full, index): CardTag => {

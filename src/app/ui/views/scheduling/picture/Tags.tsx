@@ -1,10 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
-import type { FoundAttempt } from '#protocol/index.ts';
 import { withConjunctions } from '#app/scenes/scheduling/conjunctions.ts';
 import { tagAnchor } from '#app/scenes/scheduling/rule-links.ts';
 import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
-import { type CardTag, MAX_TAGS, nodeTags, podTags } from '#app/scenes/scheduling/tags.ts';
+import { type AskingPod, type CardTag, MAX_TAGS, nodeTags, podTags } from '#app/scenes/scheduling/tags.ts';
 import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
@@ -83,7 +82,7 @@ export interface PodControls {
 }
 
 interface Props extends React.HTMLAttributes<HTMLElement> {
-  readonly found: FoundAttempt;
+  readonly found: AskingPod;
   readonly step?: SceneStep | undefined;
   readonly highlight?: Highlight | undefined;
   readonly controls?: PodControls | undefined;
