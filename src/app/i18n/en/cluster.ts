@@ -425,6 +425,7 @@ export default {
     routes_zero: 'no routes yet',
     routes_one: '{{count}} route attached',
     routes_other: '{{count}} routes attached',
+    rules: '{{number}} rules',
     noController: 'no controller',
 
     missing: 'no Service {{name}}',

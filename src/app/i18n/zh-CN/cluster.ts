@@ -393,6 +393,7 @@ export default {
   router: {
     routes_zero: '还没有路由',
     routes_other: '已挂上 {{count}} 条路由',
+    rules: '{{number}} 条规则',
     noController: '没有控制器',
 
     missing: '没有 Service {{name}}',

@@ -64,7 +64,7 @@ const LOW_SERVICE_PX = { least: 56, most: 100, letter: 7, padding: 18 };
 const ROWS_MAX = 3;
 /** The space between two slots, through which the lines of an upper row pass. */
 const GAP_PX = 10;
-/** Few lines pass between the rows of many Services, unless several load balancers each have one. */
+/** Few lines pass between the rows of many Services, unless several load balancers or routers each have one. */
 const ROW_GAP_PX = { usual: 30, many: 9 };
 const WORDS_GAP_PX = 4;
 const OUTSIDE_LABEL_PX = 17;
@@ -196,7 +196,7 @@ export function entranceRowsOf(scene: ClusterScene, width: number, roomHeight: n
   const rows = split.rows
     .filter((slots) => slots.length > 0)
     .map((slots) => ({ slots: fitRow(slots, width, serviceWidth), height: Math.max(...slots.map(({ type }) => heights[type])) }));
-  const rowGap = ROW_GAP_PX[hasMany && footprintOf(scene).balancers < 2 ? 'many' : 'usual'];
+  const rowGap = ROW_GAP_PX[hasMany && footprintOf(scene).balancers + footprintOf(scene).routers < 2 ? 'many' : 'usual'];
   const height = rows.reduce((sum, row) => sum + row.height, 0) + Math.max(0, rows.length - 1) * rowGap;
   return { rows, height, serviceWidth, isLow, windowSize, rowGap };
 }

@@ -9,6 +9,8 @@ import { neighboursIn } from './neighbours.ts';
 import type { ClusterScene } from './scene.ts';
 import type { ClusterText } from './tile-words.ts';
 
+/** More rules than this may not all have room beside their router, so they are counted too. */
+const LISTED_RULES = 3;
 const SERVICE_PADDING_PX = 5;
 
 /** Writes a rule as `example.com/cart`, or `/cart 10%` if it takes any host and has other backends too. */
@@ -115,6 +117,7 @@ export function routerWords(router: ClusterRouter, scene: ClusterScene, t: Clust
   return [
     ...textOf('name', [...names.map((name) => `${kind} ${name}`), ...names], { neighbours: neighboursIn(scene).entrances }),
     ...textOf('state', address === '' && controllerPods.length === 0 && t('router.noController'), { tone: 'warn' }),
+    ...textOf('count', kind !== 'Gateway' && rules.length > LISTED_RULES && t('router.rules', { number: rules.length })),
     ...(kind === 'Gateway' ? textOf('fact', t('router.routes', { count: routeCount })) : ofRules),
   ];
 }

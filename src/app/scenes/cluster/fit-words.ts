@@ -139,13 +139,13 @@ function withEvenSize(text: Text): Text {
   return isAmongLongNames ? { largestPx: FONT_PX.tightName, ...text } : text;
 }
 
-/** Breaks a name whose words are joined into two rows: before a common word if it can, as in `customer|managementapi`. */
+/** Breaks a name whose words are joined into two rows, before a common word: `customer|managementapi`. */
 function fitBroken(text: Text, { width, height }: Size, fontPx: number): FittedText | undefined {
   const name = text.forms.at(-1) ?? '';
   const fitsAt = (at: number): boolean => [name.slice(0, at), name.slice(at)].every((row) => wordsWidth(row, fontPx) <= width);
   const wordStarts = Array.from(name.matchAll(COMMON_WORDS), ({ index }) => index);
 
-  const at = height < 2 * ROW_PX ? undefined : [...wordStarts.toReversed(), Math.ceil(name.length / 2)].find(fitsAt);
+  const at = height < 2 * ROW_PX ? undefined : wordStarts.findLast(fitsAt);
   return at === undefined ? undefined : { ...text, rows: [name.slice(0, at), name.slice(at)], fontPx, rowPx: ROW_PX };
 }
 

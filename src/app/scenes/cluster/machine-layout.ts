@@ -270,7 +270,10 @@ function insideOf(scene: ClusterScene, box: Box, { footer, insideWidth }: Arrang
 
 function placeDoors({ doors }: ClusterScene, machine: Machine, box: Box): Pick<PlacedMachine, 'doors' | 'moreDoors'> {
   const isNode = machine.node !== undefined || machine.type === 'group';
-  const own = doors.filter(({ node }) => (node === undefined ? isNode : node === machine.name));
+  const all = doors.filter(({ node }) => (node === undefined ? isNode : node === machine.name));
+  // Each Service gets a door before any gets a second.
+  const isFirst = (door: Door): boolean => all.find(({ target }) => target === door.target) === door;
+  const own = [...all.filter(isFirst), ...all.filter((door) => !isFirst(door))];
   const { height, gap } = DOOR_PX;
 
   // The lines to the pods pass at the right of the doors.

@@ -83,7 +83,7 @@ function podNotes({ pod, details }: PodTile, scene: ClusterScene, t: ClusterText
   return [
     isDataInPod && t('pod.dataInPod'),
     !isDataInPod && details?.emptyDirFiles !== undefined && t('pod.emptyDir', { files: details.emptyDirFiles.join(', ') }),
-    details?.ownFiles !== undefined && t('pod.ownFiles', { files: details.ownFiles.join(', ') }),
+    !isDataInPod && details?.ownFiles !== undefined && t('pod.ownFiles', { files: details.ownFiles.join(', ') }),
     served !== undefined && t(served.kind === 'Ingress' ? 'pod.proxy' : 'pod.gatewayProxy'),
     hasTaints && t('stage:pod.tolerates', { taint: pod.tolerates }),
   ].filter((note) => note !== false);

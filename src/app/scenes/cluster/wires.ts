@@ -71,7 +71,8 @@ function routerWires({ routers, services }: ClusterScene, router: Router): reado
     const backends = services.filter((service) => rules.some((rule) => rule.service === service.key));
     const toBackend = (service: ClusterService): readonly Wire[] => {
       const wires = visitorWire(router, [proxy ?? key, service.key], proxy ? 'live' : 'possible', service.workload);
-      return backends.length > FEW_SERVICES ? wires.map((wire) => ({ ...wire, service: service.key })) : wires;
+      const isOneOfMany = backends.length > 1 && services.length > FEW_SERVICES;
+      return isOneOfMany ? wires.map((wire) => ({ ...wire, service: service.key })) : wires;
     };
 
     return [

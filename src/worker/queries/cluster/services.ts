@@ -7,6 +7,7 @@ import { type ApiObject, keyOf } from '#sim/api/meta.ts';
 import { hasLabels } from '#sim/api/selectors.ts';
 import { SERVICE_NAME } from '#sim/client/service-slices.ts';
 import { isTerminal } from '#sim/controllers/pods.ts';
+import { isDataStore } from '../../connections/data-stores.ts';
 import { serviceDepths } from '../../connections/tier-order.ts';
 import { templateOf } from '../apps/cluster.ts';
 import { isApiServer, serviceOf } from '../network/map.ts';
@@ -33,13 +34,15 @@ function workloadBehind({ cluster, workloads }: Sources, service: Service, first
   return pod && workloadOf(pod);
 }
 
-/** Sorts Services from the visitor inward. Of the ways in, those with a load balancer come first, because that is drawn beside them. */
-function inTierOrder({ cluster }: Sources, services: readonly Service[]): readonly Service[] {
+/** Sorts Services from the visitor inward. Of the ways in, those with a load balancer come first, because that is drawn beside them. A data store comes last in its tier. */
+function inTierOrder({ cluster, workloads }: Sources, services: readonly Service[]): readonly Service[] {
   if (services.length < 2) return services;
 
   const depths = serviceDepths(cluster);
   const depthOf = (service: Service): number => (service.spec?.type === 'LoadBalancer' ? -1 : (depths.get(keyOf(service)) ?? depths.size));
-  return services.toSorted((a, b) => depthOf(a) - depthOf(b));
+  const stores = workloads.filter(isDataStore);
+  const isStore = (service: Service): number => Number(stores.some((store) => selectsPodsOf(service, store)));
+  return services.toSorted((a, b) => depthOf(a) - depthOf(b) || isStore(a) - isStore(b));
 }
 
 export function listServices(sources: Sources, folded: ReadonlySet<ApiObject>): readonly ClusterService[] {

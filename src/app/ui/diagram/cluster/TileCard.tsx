@@ -44,6 +44,23 @@ function Wait({ wait: { fromUs, untilUs, reason } }: { readonly wait: ClusterWai
   );
 }
 
+/** Among more workloads, a pod's words may have no room to say where the data is. */
+const FEW_WORKLOADS = 3;
+
+/** Marks a pod that keeps its data inside, at the left of its shape. */
+function DataMark({ placed: { tile, box, shape } }: { readonly placed: PlacedTile }): ReactNode {
+  const { workloads } = useDrawing().scene;
+  if (workloads.length <= FEW_WORKLOADS || tile.look === 'ghost' || !detailsOf(tile)?.keepsDataInPod) return undefined;
+
+  const side = Math.max(13, Math.round(shape.height * 0.45));
+  const mark = { x: shape.x - 2, y: shape.y + shape.height - side, width: side, height: side };
+  return (
+    <span className={styles['part']} style={boxStyle(mark, box)} data-thin data-testid="cluster-data-mark">
+      <Shape kind="volume" />
+    </span>
+  );
+}
+
 function TileShape({ placed: { tile, box, shape }, isRecord }: { readonly placed: PlacedTile; readonly isRecord: boolean }): ReactNode {
   const { look, version } = tile;
   const [pod] = podsOf(tile);
@@ -90,6 +107,7 @@ function WordsAndLevels({ placed, texts, levels, clock }: BodyProps): ReactNode 
 
   return (
     <>
+      <DataMark placed={placed} />
       <Words texts={texts} box={words} origin={placed.box} side={placed.hasWordsBeside ? 'beside' : 'below'} clock={clock} />
       {box && (
         <span className={styles['levels']} style={boxStyle(box, placed.box)} data-words={hasLevelWords || undefined}>
