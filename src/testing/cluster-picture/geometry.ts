@@ -4,6 +4,7 @@ import { ALL_TEXTS } from '#app/i18n/all-texts.ts';
 import type { Language } from '#app/i18n/index.ts';
 import { bottomOf, contains, grown, overlaps, squareAround } from '#app/scenes/cluster/boxes.ts';
 import { fitWords, wordsHeight, wordsWidth } from '#app/scenes/cluster/fit-words.ts';
+import { namedHome } from '#app/scenes/cluster/label-placement.ts';
 import type { ClusterLayout } from '#app/scenes/cluster/layout.ts';
 import { levelsOf } from '#app/scenes/cluster/levels.ts';
 import { type Line, piecesOf } from '#app/scenes/cluster/lines.ts';
@@ -41,7 +42,8 @@ function tileCards(placed: PlacedTile, scene: ClusterScene): readonly NamedBox[]
 }
 
 /** Lists the shapes and the words of the picture. */
-export function cardsOf(scene: ClusterScene, { machines, entrances, shelf, controlPlane, sizes }: ClusterLayout): readonly NamedBox[] {
+export function cardsOf(scene: ClusterScene, layout: ClusterLayout): readonly NamedBox[] {
+  const { machines, entrances, shelf, controlPlane, sizes } = layout;
   const { homes, workloads, records } = controlPlane;
   const ofMachines = machines.flatMap(({ machine, box, tiles, inside, doors }): NamedBox[] => [
     [`the plate of ${machine.name}`, { ...box, y: bottomOf(box) - sizes.plate, height: sizes.plate }],
@@ -51,7 +53,7 @@ export function cardsOf(scene: ClusterScene, { machines, entrances, shelf, contr
   ]);
 
   const actors: readonly NamedBox[] = [
-    ['the controllers', homes.controllers.box],
+    ['the controllers', namedHome('controllers', layout, textIn('en'))],
     ['the scheduler', homes.scheduler.figure],
     ['the API server', homes.apiServer.box],
   ];

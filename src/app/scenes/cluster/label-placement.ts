@@ -43,7 +43,7 @@ interface WordedPicture {
 const HOME_NAMES = { scheduler: 'stage:name.kube-scheduler', controllers: 'stage:name.kube-controller-manager' } as const;
 
 /** Returns the part of a home's row that its figure and its name take. The rest of the row is the best place for its words. */
-function namedHome(home: keyof typeof HOME_NAMES, { controlPlane }: ClusterLayout, t: ClusterText): Box {
+export function namedHome(home: keyof typeof HOME_NAMES, { controlPlane }: ClusterLayout, t: ClusterText): Box {
   const { box, figure } = controlPlane.homes[home];
   return { ...box, width: Math.min(box.width, figure.width + wordsWidth(t(HOME_NAMES[home]), FONT_PX.tightName) + 2 * GAP_PX.line) };
 }
