@@ -54,7 +54,7 @@ stops:
     keywords: [ImagePullBackOff, ErrImagePull, Back-off pulling image]
     do:
       - run: kubectl run db --image=postgres:177
-      - run: sleep 120
+      - run: sleep 150
     play: [pullFailed, wait_pullBackOff, pullFailedAgain]
     view: &pod { name: cluster, layers: [inside], nodeDetails: [] }
     subject: [containerImage]
@@ -86,7 +86,6 @@ stops:
     label: { en: The events, zh-CN: 查事件 }
     do:
       - run: kubectl events --for pod/db --types=Warning
-    until: exchange
     view: &plain { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     output: true
     subject: [output]

@@ -194,7 +194,7 @@ export default {
     free: '{{amount}} free',
     rejected: 'Ruled out: {{reason}}',
     taint: 'Taint {{taint}} is not tolerated',
-    score: 'Score {{score}}.',
+    score: 'Score {{score}}',
     unchecked: 'Not checked',
     only: 'Chosen: the only node left',
     best: 'Chosen: {{reason}}',

@@ -179,7 +179,7 @@ export default {
     free: '剩余 {{amount}}',
     rejected: '被排除：{{reason}}',
     taint: '不容忍污点 {{taint}}',
-    score: '{{score}} 分。',
+    score: '{{score}} 分',
     unchecked: '未检查',
     only: '选中：只剩这个节点',
     best: '选中：{{reason}}',
