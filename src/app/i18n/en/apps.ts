@@ -32,6 +32,7 @@ export default {
     hint: 'Create pods to see their labels, and the selectors that match them.',
     command: 'Your command',
     owned: 'owned',
+    wanted: 'wants {{wanted}}',
     searches: 'checking…',
     noSelector: 'No selector yet',
     selects_one: 'selects {{count}} pod',

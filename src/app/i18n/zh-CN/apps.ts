@@ -28,6 +28,7 @@ export default {
     hint: '创建 Pod 后，可以看到它们的标签以及与之匹配的选择算符。',
     command: '你的命令',
     owned: '有属主',
+    wanted: '期望 {{wanted}} 个',
     searches: '检查中…',
     noSelector: '暂无选择算符',
     selects_other: '选中 {{count}} 个 Pod',

@@ -8,10 +8,10 @@ type OutsideStop = Extract<CauseStop, { type: 'registry' | 'storage' }>;
 
 const TAG_PX = { width: 84, height: 24 };
 
-/** A registry sits on the top right corner of the machine that asks it, and the storage at the right end of the shelf. */
-export function outsideBoxOf(stop: OutsideStop, { machines, shelf, area }: ClusterLayout): Box | undefined {
+/** A registry sits above the top right corner of the machine that asks it, and the storage at the right end of the shelf. */
+export function outsideBoxOf(stop: OutsideStop, { machines, shelf, area, bounds }: ClusterLayout): Box | undefined {
   if (stop.type === 'storage') return shelf.items[0] && { ...TAG_PX, x: rightOf(area) - TAG_PX.width, y: shelf.items[0].box.y };
 
   const box = machines.find(({ machine }) => machine.members.includes(stop.node))?.box;
-  return box && { ...TAG_PX, x: rightOf(box) - TAG_PX.width, y: box.y };
+  return box && { ...TAG_PX, x: rightOf(box) - TAG_PX.width, y: Math.max(bounds.y, box.y - TAG_PX.height) };
 }

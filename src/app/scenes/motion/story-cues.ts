@@ -11,6 +11,8 @@ import type { Snapshots } from './snapshots.ts';
 const TRAVEL_MS = { wave: 700, apiStages: 1_800 };
 /** The sender lights up before its messages leave. The page also draws the step's caption and marks in this time. */
 const SAY_MS = 400;
+/** The scheduler's scores are read, and it picks its nodes one after another, before its bindings leave. */
+const DECIDING_MS = 2_400;
 const HOLD_MS = { usual: 600, withoutTravel: 1_100, unseen: 120, wait: 2_000, build: 3_000 };
 /** The messages arrive within this share of the time in which their caption is read. */
 const TRAVEL_SHARE = 0.7;
@@ -48,7 +50,8 @@ function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing:
   const travelMs = view === 'flow' ? Math.min(travelMsOf(frame.step), (readingMs ?? Infinity) * TRAVEL_SHARE) : 0;
   const newRowsMs = view === 'flow' ? newOwnedKeys(before.model, after.model).length * NEW_ROW_MS : 0;
   const holdMs = readingMs === undefined ? holdMsOf(frame, view) + newRowsMs : 0;
-  const lengths = scaled({ sayMs: travelMs > 0 ? SAY_MS : 0, travelMs, holdMs }, isDwelt ? 1 : PASSING_SHARE);
+  const sayMs = readingMs === undefined && frame.step.decisions?.length ? DECIDING_MS : SAY_MS;
+  const lengths = scaled({ sayMs: travelMs > 0 ? sayMs : 0, travelMs, holdMs }, isDwelt ? 1 : PASSING_SHARE);
   const cue = { event: { type: 'story' } as const, before, after, ...lengths, reportShare: reportShareOf(frame.step) };
   return lastingAtLeast({ frame, cues: [cue] }, Math.max(readingMs ?? 0, sectionChangeMs(before.section, after.section)));
 }

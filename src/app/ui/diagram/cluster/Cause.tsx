@@ -56,11 +56,11 @@ function partOf(legs: readonly CauseLeg[], index: number): readonly [number, num
 }
 
 function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause): ReactNode {
-  // An arrow into the opened pod would strike through its words.
+  // An arrow into the opened pod, or along the shelf, would strike through words.
   const { opened } = useDrawing().scene;
   const endsOnValue = ({ to }: CauseLeg): boolean => to.type === 'pod' && to.place !== undefined && to.uid === opened?.id;
 
-  return (passesGate ? [] : placed.legs.filter((leg) => !endsOnValue(leg))).map((leg, index) => (
+  return (passesGate || kind === 'provision' ? [] : placed.legs.filter((leg) => !endsOnValue(leg))).map((leg, index) => (
     <g key={index} data-from={stopText(leg.from)} data-to={stopText(leg.to)}>
       <Arrow
         path={pathText(leg.points, CORNER_PX.square)}

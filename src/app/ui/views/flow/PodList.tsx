@@ -13,6 +13,7 @@ import { visiblePods } from '#app/scenes/diagram/pods.ts';
 import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useFocus } from './focus.ts';
+import { usePickedDecision } from './decision.ts';
 import styles from './PodList.module.css';
 
 /** Returns the pods to draw on a node. Pass `''` for unscheduled pods. */
@@ -101,7 +102,7 @@ const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollo
   );
   const key = `pods/${pod.key}`;
   // The choice appears together with the nodes' verdicts, which are deferred.
-  const decision = useDeferredValue(useShown(({ story }) => story?.decisions?.find((each) => each.key === key)));
+  const decision = useDeferredValue(usePickedDecision(key));
   const choice = decision?.node ? `→ ${decision.node}` : decision || isStuck ? pod.status : undefined;
   const [reason, setReason] = useState('');
   const askReason = (): void => {

@@ -23,6 +23,7 @@ export function StoryArrows({ scene }: { readonly scene: Scene }): React.JSX.Ele
 function Step({ scene, step }: { readonly scene: Scene; readonly step: StoryStep }): React.JSX.Element {
   const cue = useShown((state) => state.cue);
   const hasArrived = useShown(({ phase }) => phase === undefined || phase === 'arrived');
+  const hasLeft = useShown(({ phase }) => phase !== 'says');
   const travel = cue && travelOf(cue);
   const arrived = useFocus((state) => state.arrived);
   const playing = useShown((state) => state.playing);
@@ -51,7 +52,7 @@ function Step({ scene, step }: { readonly scene: Scene; readonly step: StoryStep
       </EdgeLayer>
       {step.submission && !hasLanded && <SubmittedCard scene={scene} submission={step.submission} cue={cue} />}
       {labels
-        .filter(({ arrow }) => arrow.wave <= arrived)
+        .filter(({ arrow }) => hasLeft && arrow.wave <= arrived)
         .map(({ arrow: { key, hop }, x, y }) => (
           <button
             key={key}

@@ -1,5 +1,7 @@
 import { useDeferredValue } from 'react';
 import type { PodDecision } from '#protocol/index.ts';
+import { shareOf } from '#app/scenes/motion/motion.ts';
+import { useClock } from '#app/state/clock.ts';
 import { useShown } from '#app/state/shown.ts';
 import { useFollowedPod } from '#app/state/followed-pod.ts';
 import { world } from '#app/state/store.ts';
@@ -13,6 +15,18 @@ export function useDecision(): PodDecision | undefined {
   const ofOutcome = useViewRules(({ frame }) => (frame?.result ? frame.step.decisions?.[0] : undefined));
   // A decision rearranges every node, which would be too much for the frame that shows the step.
   return useDeferredValue(ofStep ?? ofOutcome);
+}
+
+/** Returns the step's decision about a pod once its turn has come. The pods take turns before the step's messages leave. */
+export function usePickedDecision(key: string): PodDecision | undefined {
+  const decisions = useShown(({ story }) => story?.decisions);
+  const cue = useShown((state) => state.cue);
+  const decision = decisions?.find((each) => each.key === key);
+  const turns = (decisions ?? []).filter(({ messageId }) => messageId <= (decision?.messageId ?? 0)).length;
+
+  const turnShare = turns / (decisions?.length ?? 1);
+  const isPicked = useClock(({ timeMs = Infinity }) => !cue || shareOf(timeMs, cue.startMs, cue.departureMs) >= turnShare);
+  return isPicked ? decision : undefined;
 }
 
 /** Whether the step is the outcome, in which the nodes keep their components and only add their reasons. */

@@ -2,6 +2,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LabelSelectorFacts, LabelsAnswer } from '#protocol/index.ts';
+import { useWorld } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { litSelector, selectorLinks } from '#app/scenes/apps/topics.ts';
 import { selectorText } from '#app/scenes/motion/section-changes.ts';
@@ -57,6 +58,13 @@ function PodLabels({ pod: { key, count, labels }, selectors, lit, former }: PodL
   );
 }
 
+/** The number of pods that a controller wants, which is its reason for making or deleting one. */
+function WantedCount({ objectKey }: { readonly objectKey: string }): React.ReactNode {
+  const { t } = useTranslation('apps');
+  const wanted = useWorld(({ model }) => model.objects.get(objectKey)?.replicas?.desired);
+  return wanted !== undefined && <Note>{t('labels.wanted', { wanted })}</Note>;
+}
+
 export function Labels(): React.ReactNode {
   const { t } = useTranslation('apps');
   const asked = useAnswer({ type: 'appLabels', showSystem: useViews((state) => state.showSystem) }, true);
@@ -92,6 +100,7 @@ export function Labels(): React.ReactNode {
                 {text}
               </Chip>
             ))}
+            <WantedCount objectKey={each.key} />
             {played?.searching.includes(each.key) ? (
               <Note>{t('labels.searches')}</Note>
             ) : (
