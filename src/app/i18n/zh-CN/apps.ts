@@ -118,7 +118,7 @@ export default {
       denied: '登录被拒',
       failed: '出错',
     },
-    fault: { unresolved: '无法解析', wrongPort: '没有这个端口', blocked: '被策略拦截', denied: '登录被拒', noAnswer: '没有响应' },
+    fault: { unresolved: '无法解析', wrongPort: '没有这个端口', blocked: '被策略拦截', denied: '登录被拒' },
     wrongPort: 'targetPort {{port}} 有误',
     doubtfulPort: 'targetPort {{port}}？',
     possible: '可能的调用，来自共用的配置',

@@ -1,8 +1,9 @@
 // Draws the map of an application as SVG, with the layout of the Apps view.
 import type { AppsAnswer, Call } from '#protocol/index.ts';
 import type { MapCard } from '../apps/map/cards.ts';
+import type { MapEdge } from '../apps/map/edge.ts';
 import { type MapLayout, curveOf, isBackward, layOutMap } from '../apps/map/layout.ts';
-import { type MapEdge, mapOf } from '../apps/map/map.ts';
+import { mapOf } from '../apps/map/map.ts';
 import type { Size } from '../apps/map/tiers.ts';
 import { type Box, svgPath } from '../diagram/curve.ts';
 import { type Html, markup } from './html.ts';
@@ -26,8 +27,11 @@ function cardLines(card: MapCard, { t }: TrialWords): readonly string[] {
     case 'object':
       return [card.object.name, card.object.kind];
     case 'workload': {
-      const { root, pods, services, attachments } = card;
-      const related = [...services, ...attachments].map(({ kind, name }) => `${kind === 'PersistentVolumeClaim' ? 'PVC' : kind} ${name}`);
+      const { root, pods, services, attachments, disks } = card;
+      const claims = disks.map(({ claim }) => claim);
+      const related = [...services, ...claims, ...attachments].map(
+        ({ kind, name }) => `${kind === 'PersistentVolumeClaim' ? 'PVC' : kind} ${name}`,
+      );
       return [root.name, `${root.kind} · ${t('report.pods', { count: pods.length })}`, ...related];
     }
   }

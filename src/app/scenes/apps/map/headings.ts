@@ -14,6 +14,13 @@ function nameOfTier(workloads: readonly MapCard[], fronts: ReadonlySet<string>):
   return workloads.some(({ id }) => fronts.has(id)) ? undefined : 'inner';
 }
 
+/** A heading stands on the highest card, unless an edge passes there. */
+function headingTop(occupants: readonly Occupant[]): number {
+  const onCard = Math.min(...occupants.filter(({ card }) => card).map(({ top }) => top)) - HEADING_HEIGHT;
+  const isCrossed = occupants.some(({ card, top }) => !card && top >= onCard && top <= onCard + HEADING_HEIGHT);
+  return isCrossed ? Math.min(...occupants.map(({ top }) => top)) - HEADING_HEIGHT : onCard;
+}
+
 export interface TierHeading extends Occupant {
   readonly name: TierName;
 }
@@ -28,7 +35,7 @@ export function headingsOf(occupants: readonly Occupant[], edges: readonly MapEd
     const workloads = own.flatMap(({ card }) => (card?.type === 'workload' ? card : []));
     const hasEntrance = own.some(({ card }) => card && isEntrance(card));
     const name = hasEntrance ? undefined : nameOfTier(workloads, fronts);
-    return name ? { name, tier, top: Math.min(...own.map(({ top }) => top)) - HEADING_HEIGHT, height: HEADING_HEIGHT } : [];
+    return name ? { name, tier, top: headingTop(own), height: HEADING_HEIGHT } : [];
   });
   return new Set(headings.map(({ name }) => name)).size > 1 ? headings : [];
 }

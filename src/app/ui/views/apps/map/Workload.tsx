@@ -35,6 +35,15 @@ function useProblem(key: string): Finding | undefined {
 
 /** Explains an object's problem, unless its card already has a text for it. */
 function Reason({ object, finding }: { readonly object: AppObject; readonly finding: Finding | undefined }): React.ReactNode {
+  const { t } = useTranslation('findings');
+  // A message that is quoted from Kubernetes is too long for an overview, which shows this in its place.
+  if (object.problem?.code === 'text')
+    return (
+      <Note tone="bad" className={styles['brief']}>
+        {t('mark')}
+      </Note>
+    );
+
   return (
     finding &&
     !object.problem && (
