@@ -48,5 +48,8 @@ export function withAssumption(outcome: Outcome, ending: Ending): Outcome {
 
   const { note, ...withoutNote } = caption;
   const repeatsGuess = note !== undefined && isGuessCause(note);
-  return { ...outcome, caption: { ...(repeatsGuess ? withoutNote : caption), assumed: { cause, count: causes.length } } };
+  return {
+    ...outcome,
+    caption: { ...(repeatsGuess ? withoutNote : caption), assumed: { cause: repeatsGuess ? note : cause, count: causes.length } },
+  };
 }

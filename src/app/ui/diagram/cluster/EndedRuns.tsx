@@ -6,6 +6,7 @@ import { type Box, centreOf } from '#app/scenes/diagram/curve.ts';
 import { type EndedRun, endedRuns } from '#app/scenes/motion/deaths.ts';
 import type { Span } from '#app/scenes/motion/motion.ts';
 import { identityOf } from '#app/state/identity.ts';
+import { CONTAINER_SIZE } from '../shapes/pod-outlines.tsx';
 import { Shape } from '../shapes/Shape.tsx';
 import { useHasTravel, useProgress } from '../useProgress.ts';
 import { boxStyle } from './context.ts';
@@ -15,7 +16,7 @@ import { routed } from './useCall.ts';
 import type { PlayedCue } from './useCause.ts';
 
 /** A container has this share of the width of a closed pod. In an opened one it has a width of its own. */
-const CRATE = { shareOfPod: 0.46, openedPx: 84, aspect: 1.36 };
+const CRATE = { shareOfPod: 0.46, openedPx: 84, aspect: CONTAINER_SIZE.width / CONTAINER_SIZE.height };
 const RUNS_MAX = 12;
 
 const steadily = (share: number): number => share;
