@@ -34,6 +34,7 @@ describe('a request from a prompt that is on a node', () => {
 describe('a request to a Service or a pod', () => {
   let cluster: PicturedCluster;
   const balancerAddress = (): string => cluster.answer.services.find(({ name }) => name === 'public')?.balancer ?? '';
+  const webAddress = (): string => cluster.answer.services.find(({ name }) => name === 'web')?.clusterIp ?? '';
 
   beforeAll(() => {
     cluster = new PicturedCluster();
@@ -73,7 +74,7 @@ describe('a request to a Service or a pod', () => {
     expect(cluster.answer.request).toBeUndefined();
 
     expect(cluster.send('kubectl exec client -- nslookup web')).toBe('pod client');
-    const addresses = [cluster.answer.services[0]?.clusterIp];
+    const addresses = [webAddress()];
     expect(cluster.request.lookup).toEqual({ host: 'web', fullName: 'web.default.svc.cluster.local', addresses });
     expect(cluster.send('kubectl exec client -- nslookup wbe')).toBe('pod client ! dnsUnknown');
     expect(cluster.request.lookup).toEqual({ host: 'wbe', fullName: 'wbe.default.svc.cluster.local', addresses: [] });
@@ -104,7 +105,7 @@ describe('a request to a Service or a pod', () => {
 
   it('follows the addresses of pods, Services and load balancers', () => {
     const podIp = cluster.addressOf('web');
-    const clusterIp = cluster.answer.services[0]?.clusterIp;
+    const clusterIp = webAddress();
 
     expect(cluster.send(`kubectl exec client -- ping -c 1 ${podIp}`)).toBe('pod client > pod web');
     expect(cluster.send(`kubectl exec muted -- wget -T 2 ${podIp}:8080`, 3)).toBe('pod muted ! egressDenied');
@@ -206,7 +207,7 @@ describe('a request to a Service or a pod', () => {
     cluster.play(1);
     expect(cluster.request.isOutdated).toBe(true);
 
-    expect(cluster.send(`${WGET} ${cluster.answer.services[0]?.clusterIp}`)).toBe('pod client > service web > pod web ! nodeDown');
+    expect(cluster.send(`${WGET} ${webAddress()}`)).toBe('pod client > service web > pod web ! nodeDown');
     expect(cluster.send('curl -m 1 172.18.0.3:30080', 2)).toBe('outside > node-2:30080 ! nodeDown');
     expect(cluster.answer.traffic[0]?.routes.map(routeText)).toContain('outside > service web > pod web ! nodeDown');
   });
@@ -242,7 +243,7 @@ describe('a request through an Ingress and several tiers', () => {
   it("folds the controller's workload, Services and Jobs into the router, and keeps its pod", () => {
     const { workloads, services, routers, hiddenPods } = cluster.answer;
     expect(workloads.map(({ name }) => name)).toEqual(['mysql', 'api', 'front']);
-    expect(services.map(({ name }) => name)).toEqual(['mysql', 'api', 'front', 'empty']);
+    expect(services.map(({ name }) => name)).toEqual(['front', 'empty', 'api', 'mysql']);
     expect(routers).toMatchObject([
       { kind: 'Ingress', name: 'shop', hasBalancer: true, controllerPods: [expect.stringContaining('controller')] },
     ]);
