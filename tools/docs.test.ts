@@ -110,7 +110,9 @@ test('the manual’s wheelhouse commands succeed', async () => {
     rmSync(root, { recursive: true });
   });
   mkdirSync(join(root, 'dist'));
-  writeFileSync(join(root, 'dist/index.html'), 'page');
+  const page = '<meta http-equiv="Content-Security-Policy" content=""><script type="module" src="./main.js"></script></body>';
+  const site = { 'index.html': page, 'favicon.svg': '', 'one-file.json': JSON.stringify({ licence: '', files: [] }) };
+  for (const [name, text] of Object.entries(site)) writeFileSync(join(root, 'dist', name), text);
   // The lessons' own tests solve the English example.
   writeFileSync(join(root, 'three-servers.yaml'), blocksOf('docs/zh-CN/teacher/writing-lessons.md', 'yaml')[0] ?? '');
   const printed: string[] = [];
@@ -119,14 +121,14 @@ test('the manual’s wheelhouse commands succeed', async () => {
   for (const command of commands) {
     const [, verb = '', ...rest] = command.split(' ');
     // Serving would never end, so --help stops that command once its options are parsed.
-    const args = verb.startsWith('-') ? [...rest, '--help'] : rest.map((name) => join(root, name));
+    const args = verb.startsWith('-') ? [...rest, '--help'] : rest.map((word) => (word.startsWith('--') ? word : join(root, word)));
     process.argv = ['node', 'wheelhouse', verb, ...args];
     await main(root);
     expect([command, process.exitCode ?? 0]).toEqual([command, 0]);
   }
   // The check also names the example's prediction, which has no experiment.
   expect(printed).toHaveLength(commands.length + 1);
-  expect(read(join(root, 'site/index.html'))).toBe('page');
+  expect(read(join(root, 'site/index.html'))).toBe(page);
 });
 
 test('the manual installs the package of this version', () => {
