@@ -109,18 +109,18 @@ test('an explainer opens on what its text describes, a screen reader hears each 
 }) => {
   const [figure, main] = [page.getByTestId('explainer-figure'), page.getByTestId('continue')];
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.goto('./?explain=self-healing&lang=en');
+  await page.goto('./?explain=survival&lang=en');
 
   expect(await isBeforeEnd(page, 1)).toBe(false);
-  await expect(placedPods(page)).toHaveCount(3);
+  await expect(placedPods(page)).toHaveCount(2);
 
   const announced = page.getByTestId('explainer-announcement').getByRole('paragraph');
-  await expect(announced).toHaveText(['Step 1 of 7: Three replicas', /^Three replicas are running/]);
+  await expect(announced).toHaveText(['Step 1 of 6: A shop that works', /^The shop works/]);
 
   await page.getByTestId('time-handle').press('Home');
   await expect(main).toHaveText('Show me');
   await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
-  await expect(announced).toHaveText(['Step 1 of 7: Three replicas']);
+  await expect(announced).toHaveText(['Step 1 of 6: A shop that works']);
 
   await main.click();
   await page.getByTestId('cluster-token').first().waitFor();
@@ -130,5 +130,5 @@ test('an explainer opens on what its text describes, a screen reader hears each 
   await expect(placedPods(page)).not.toHaveCount(0);
 
   await main.click();
-  await expect(announced).toHaveText(['Step 2 of 7: A container dies', /^What happens when/]);
+  await expect(announced).toHaveText(['Step 2 of 6: Simulated failures', /^The node of web loses power/]);
 });

@@ -4,8 +4,8 @@ cases:
       - run: kubectl run blog --image=nginx:1.27
       - run: kubectl run tool --image=busybox:1.36 -- sleep infinity
     situation:
-      en: Two pods run on one node, each with one container. `blog` runs the web server nginx, and `tool` is for typing commands.
-      zh-CN: 一个节点上有两个 Pod，各有一个容器。`blog` 运行 Web 服务器 nginx，`tool` 用来输入命令。
+      en: Two pods run on one node, each with one container of yours. `blog` runs the web server nginx, and `tool` is for typing commands.
+      zh-CN: 一个节点上有两个 Pod，各有一个你写的容器。`blog` 运行 Web 服务器 nginx，`tool` 用来输入命令。
     prediction:
       ask:
         en: Inside `tool`, you run `pkill -9 nginx`, which kills every process of that name. What happens to the web server?

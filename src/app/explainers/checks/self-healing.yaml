@@ -7,8 +7,8 @@ cases:
       zh-CN: Pod `solo` 是你手动启动的，没有 Deployment。
     prediction:
       ask:
-        en: The program in its container crashes. What do you find a minute later?
-        zh-CN: 它容器里的程序崩溃了。一分钟后你会看到什么？
+        en: The program in its container crashes. What do you find soon afterwards?
+        zh-CN: 它容器里的程序崩溃了。过一会儿你会看到什么？
       options:
         - text: { en: 'The same pod, running again', zh-CN: 还是这个 Pod，又在运行了 }
           right: true

@@ -88,8 +88,8 @@ stops:
       en: Linux namespaces
       zh-CN: Linux 命名空间
     text:
-      en: What keeps containers apart, then? The kernel gives each its own view of the machine, with **Linux namespaces**. A running program is a **process**, and has a number, its **PID**. This pod has two containers, app and shell. [The process of app](#process-hello-app) is [number 1 in its container](#inner-pid). The machine, or host, sees every process, and gives it [another number](#host-pid).
-      zh-CN: 那容器靠什么隔离呢？内核用 **Linux 命名空间**让每个容器只看到机器的一部分。运行中的程序叫**进程**，它的编号叫 **PID**。这个 Pod 有 app 和 shell 两个容器。[app 的进程](#process-hello-app)在自己的容器里是 [1 号](#inner-pid)。所在的机器叫宿主机，它看得到所有进程，给的是[另一个编号](#host-pid)。
+      en: What keeps containers apart, then? The kernel gives each its own view of the machine, with **Linux namespaces**. A running program is a **process**, and has a number, its **PID**. We gave this pod two containers, app and shell, and Kubernetes added a helper, pause. [The process of app](#process-hello-app) is [number 1 in its container](#inner-pid). The machine, or host, sees every process, and gives it [another number](#host-pid).
+      zh-CN: 那容器靠什么隔离呢？内核用 **Linux 命名空间**让每个容器只看到机器的一部分。运行中的程序叫**进程**，它的编号叫 **PID**。我们给这个 Pod 写了 app 和 shell 两个容器，Kubernetes 又加了一个辅助的 pause。[app 的进程](#process-hello-app)在自己的容器里是 [1 号](#inner-pid)。所在的机器叫宿主机，它看得到所有进程，给的是[另一个编号](#host-pid)。
     aside:
       en: The containers of a pod share one network namespace, which is why they have one IP address. A small helper process, `pause`, holds it open.
       zh-CN: 同一个 Pod 里的容器共用一个网络命名空间，所以只有一个 IP 地址。这个命名空间由辅助进程 `pause` 持有。

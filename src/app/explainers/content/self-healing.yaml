@@ -42,6 +42,9 @@ files:
       spec:
         selector: {app: web}
         ports: [{port: 80}]
+setup:
+  - apply: three-servers.yaml
+  - visitors: { service: web, rate: 3 }
 
 thumbnail: 5
 stops:
@@ -54,9 +57,6 @@ stops:
     note:
       en: We ask for three replicas and get one on each node. Kubernetes keeps comparing that number with reality. We will break three things, each larger than the last, and ask who notices.
       zh-CN: 我们要求三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。
-    do:
-      - apply: three-servers.yaml
-      - visitors: { service: web, rate: 3 }
     lines: 'replicas: 3'
     subject: [pods/default/web-*]
     view: &named { name: cluster, layers: [names, addresses], without: [lanes] }
@@ -176,8 +176,8 @@ stops:
       en: The pod on the dead node
       zh-CN: 宕机节点上的 Pod
     text:
-      en: Kubernetes waits five more minutes for [the node](nodes//node-2). Then it gives up the pod there, which is called **eviction**, and the ReplicaSet [creates another](#lanes) on a healthy node. From now on, the visitors go only to the other two replicas. That is why a site should have more than one. What changes if the node returns in time?
-      zh-CN: Kubernetes 会再等[这个节点](nodes//node-2)五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**；ReplicaSet 随即在健康的节点上[另建一个](#lanes)。从现在起，访客全靠另外两个副本接待，所以网站不能只有一个副本。节点如果及时恢复，又会怎样？
+      en: Kubernetes waits five more minutes for [the node](nodes//node-2). Then it gives up the pod there, which is called **eviction**, and the ReplicaSet [creates another](#lanes) on a healthy node. While it waits, the other two replicas take over the visitors. That is why a site should have more than one. What changes if the node returns in time?
+      zh-CN: Kubernetes 会再等[这个节点](nodes//node-2)五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**；ReplicaSet 随即在健康的节点上[另建一个](#lanes)。等待期间，访客全靠另外两个副本接待，所以网站不能只有一个副本。节点如果及时恢复，又会怎样？
     aside:
       en: A lost node gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes.
       zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。

@@ -158,7 +158,7 @@ stops:
       en: Then [db-0](pods/default/db-0) follows, and all three run 7.4. Unlike a Deployment, a StatefulSet never adds a spare pod. The old one must go first, because the new one takes over its name and [its disk](persistentvolumeclaims/default/data-db-0).
       zh-CN: 随后轮到 [db-0](pods/default/db-0)，三个都换成了 7.4。与 Deployment 不同，StatefulSet 从不临时多建 Pod：新 Pod 要接手同一个名字和[同一块磁盘](persistentvolumeclaims/default/data-db-0)，所以必须先删旧的。
     play: [launch, roundReplace, roundLast]
-    view: *cluster
+    view: { name: cluster, layers: [versions], without: [lanes] }
     subject: [newPods]
     says:
       en: All three pods run 7.4, with the same names and disks.

@@ -355,7 +355,7 @@ export default {
     diskPressure: 'node low on disk',
     reason: {
       scaleDown: 'scaled down',
-      rollout: 'replaced',
+      rollout: 'removed',
       preemption: 'preempted',
       drain: 'drained',
       eviction: 'evicted',

@@ -326,7 +326,7 @@ export default {
     diskPressure: '节点磁盘不足',
     reason: {
       scaleDown: '已缩容',
-      rollout: '已被替换',
+      rollout: '已移除',
       preemption: '被抢占',
       drain: '随节点腾空',
       eviction: '被驱逐',
