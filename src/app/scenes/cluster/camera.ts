@@ -13,6 +13,8 @@ export interface Camera {
 
 /** The camera never makes a text smaller than it is. At the most, a pod is about 190 px wide. */
 const ZOOM = { least: 1, most: 1.55, step: 0.01 };
+/** A scene's margins are empty, so it loses this much of them before it has to be scrolled. */
+const SPARE_MARGIN_PX = 4;
 
 /**
  * Example: a scene of 800 × 400 at (0, 0) fits a view of 1000 × 700 at a zoom of 1.25. It is then 500 px high, so `y` is 100.
@@ -20,7 +22,8 @@ const ZOOM = { least: 1, most: 1.55, step: 0.01 };
 export function cameraFor(bounds: Box, view: Size): Camera {
   const fitting = Math.min(view.width / bounds.width, view.height / bounds.height);
   const zoom = clamp(Number((Math.floor(fitting / ZOOM.step) * ZOOM.step).toFixed(2)), ZOOM.least, ZOOM.most);
-  const height = Math.max(view.height, Math.floor(bounds.height * zoom));
+  const ownHeight = Math.floor(bounds.height * zoom);
+  const height = ownHeight > view.height + SPARE_MARGIN_PX ? ownHeight : view.height;
 
   const x = (view.width - bounds.width * zoom) / 2 - bounds.x * zoom;
   const y = (height - bounds.height * zoom) / 2 - bounds.y * zoom;

@@ -50,5 +50,8 @@ export function layOutAfter({ shared, bounds, room: before }: LaidOutMotion, own
   const scene = { ...own, shared: mergeFootprints([footprintOf(own), shared]) };
   const layout = layOut(scene, room);
   const isSameRoom = room.width === before.width && room.height === before.height;
-  return { scene, layout: isSameRoom ? { ...layout, bounds: boundsOf([bounds, layout.bounds]) } : layout };
+  const kept = isSameRoom ? { ...layout, bounds: boundsOf([bounds, layout.bounds]) } : layout;
+
+  // A shift is better than a picture that has to be scrolled.
+  return kept.bounds.height <= room.height ? { scene, layout: kept } : { scene: own, layout: layOut(own, room) };
 }

@@ -33,6 +33,8 @@ export interface PlacedCause {
 const LESSER_FORM_COST_PX = 36;
 /** Further from its actor, a bubble without the actor's name would read as a neighbour's. */
 const UNNAMED = { reachPx: 32, costPx: 1000 };
+/** Words that are further from their speaker would belong to whatever they stand beside, so they are left out. */
+const FARTHEST_PX = 170;
 const TOP_INSET_PX = 24;
 /** The space that a bubble leaves for its tail. */
 const TAIL_ROOM_PX = 7;
@@ -77,7 +79,7 @@ function placeBubble({ anchor, forms, obstacles }: Search): PlacedCause['bubble'
     if (best && formCost >= best.cost) continue;
 
     const place = placeNear(anchor, form, obstacles);
-    if (!place) continue;
+    if (!place || distanceBetween(place.box, anchor) > FARTHEST_PX) continue;
 
     const isMisleading = form.actor.length === 0 && distanceBetween(place.box, anchor) > UNNAMED.reachPx;
     const cost = place.cost + formCost + (isMisleading ? UNNAMED.costPx : 0);
