@@ -19,7 +19,7 @@ import {
 } from '../lesson.ts';
 import { includes } from './lazy-modules.ts';
 import type { ValidRequest } from './request.ts';
-import { seatInputOf } from './seat.ts';
+import { seatInputOf } from './seat-input.ts';
 import type { ValidDocument } from './schema.ts';
 import { type BehaviorVersion, CURRENT_BEHAVIOR, UNNAMED_LESSON_BEHAVIOR, behaviorOf, withBehavior } from '#lib/base/compat/versions.ts';
 
