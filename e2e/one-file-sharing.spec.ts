@@ -1,4 +1,4 @@
-/** What differs in the one file: its loader, and sharing. e2e/other-browsers/one-file.ts plays the three uses in each browser. */
+/** Tests the one file's loader and its sharing. e2e/other-browsers/one-file.ts plays the three uses in each browser. */
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';

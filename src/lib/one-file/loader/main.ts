@@ -43,8 +43,6 @@ function takeFiles(): PackedFiles {
 }
 
 async function startPage(loader: string): Promise<void> {
-  if (!document.getElementById(END_ID)) return void showMessage(CUT_SHORT);
-
   const { release, entry, address } = JSON.parse(document.getElementById(START_ID)?.textContent ?? '') as Start;
   const newer = claimStorage(release);
   if (newer) await confirmMessage(olderThan(newer, release));
@@ -62,7 +60,15 @@ function reportDamage(error: unknown): void {
   reportError(error);
 }
 
+function onParsed(event: Event, loader: string): void {
+  if (document.getElementById(END_ID)) return void startPage(loader).catch(reportDamage);
+
+  // The page's own script would look for elements that have not arrived.
+  event.stopImmediatePropagation();
+  showMessage(CUT_SHORT);
+}
+
 if ('document' in globalThis) {
   const loader = document.currentScript?.textContent ?? '';
-  addEventListener('DOMContentLoaded', () => void startPage(loader).catch(reportDamage));
+  addEventListener('DOMContentLoaded', (event) => onParsed(event, loader));
 } else startWorker();

@@ -12,7 +12,7 @@ export function isNewer(release: string, than: string): boolean {
 
 /** The page takes this for a browser that denies storage. It then keeps its work in memory, and offers to download it. */
 function denyStorage(): void {
-  for (const name of ['localStorage', 'indexedDB'])
+  for (const name of ['localStorage', 'sessionStorage', 'indexedDB'])
     Object.defineProperty(window, name, {
       get: () => {
         throw new DOMException('A newer release uses this storage', 'SecurityError');
