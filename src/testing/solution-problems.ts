@@ -22,6 +22,7 @@ const EXPLAINED_NOTES: Readonly<Record<string, readonly string[]>> = {
   'dashboard-and-metrics': ['unsimulated'],
   'network-policy': ['policyClosed', 'policyNoDns'],
   'node-affinity': ['placementPreference'],
+  'one-address-for-all': ['ingressNoController'],
   'service-accounts': ['ruleScope'],
   'special-services': ['noSelector'],
 };
