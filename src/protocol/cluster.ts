@@ -418,6 +418,6 @@ export interface ClusterAnswer {
 export interface PathRewrite {
   readonly asked: string;
   readonly path: string;
-  /** What followed the rule's own path is gone, so every request under that rule gets the same answer. */
+  /** The rest of the path after the rule's own is gone, so every request under that rule gets the same answer. */
   readonly losesPath: boolean;
 }

@@ -81,7 +81,7 @@ export interface NodePod extends KnownPod {
   readonly done: Readonly<Record<KubeletStep, boolean>>;
 }
 
-/** What a part knows. The first item is the one that a move is about. */
+/** The contents of a part's cache. The first item is the one that a move is about. */
 export type SeatKnowledge =
   | { readonly part: 'controller'; readonly items: readonly KnownReplicaSet[] }
   | { readonly part: 'scheduler'; readonly items: readonly WaitingPod[]; readonly nodes: readonly KnownNode[] }

@@ -1,4 +1,4 @@
-// What a visitor sees: the latest answer, and how the recent visits have ended.
+// A visitor's log: the latest answer, and how the recent visits have ended.
 
 /** The ways in which a visit can end without a response. */
 export type NoReply = 'refused' | 'timeout' | 'unresolved' | 'noAddress' | 'reset' | 'notTls' | 'redirects';

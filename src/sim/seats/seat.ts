@@ -1,4 +1,4 @@
-// What the three seats have in common: the component keeps its connection and its caches, and only stops deciding.
+// The code that the three seats share. The component keeps its connection and its caches, and only stops deciding.
 import type { ApiClient } from '../client/client.ts';
 import type { Actor, Context } from '../kernel/actor.ts';
 import { hasType } from '../wire/message.ts';

@@ -25,7 +25,7 @@ export interface SeatInput<Record = unknown> {
   readonly action: string;
   readonly record: Record;
   readonly orders: readonly Delivery[];
-  /** What happens to the cluster meanwhile, such as a colleague's command. */
+  /** The inputs that reach the cluster meanwhile, such as a colleague's command. */
   readonly event: Delivery | undefined;
 }
 

@@ -1,4 +1,4 @@
-// What an outcome says of a guess, of a fault that no image could escape, and of a problem that is not the action's.
+// Tests the outcomes of a guess, of a fault that no image could escape, and of a problem that is not the action's.
 import { describe, expect, test } from 'vitest';
 import { withOneGuessNote } from '#app/scenes/findings/guesses.ts';
 import { presentProblem } from '#app/scenes/scheduling/present-problem.ts';

@@ -1,4 +1,4 @@
-// What the visitor's window shows in everyday situations, and where failed visits drop.
+// Tests the visitor's window in everyday situations, and where failed visits drop.
 import { expect, test } from 'vitest';
 import { layOutMotion } from '#app/scenes/cluster/frames.ts';
 import { type Motion, frameAt } from '#app/scenes/motion/motion.ts';

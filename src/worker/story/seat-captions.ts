@@ -27,7 +27,7 @@ export function withSeatMove(caption: Caption, input: UserInput | undefined): Ca
   return { ...caption, code: 'seat', params: { ...caption.params, ...(action.type === 'bind' && { node: action.node }), variant } };
 }
 
-/** What a stopped part has left undone is the user's next move, and no problem of the cluster. */
+/** The work that a stopped part has left undone is the user's next move, and no problem of the cluster. */
 export function seatOutcome(kernel: Kernel): Outcome | undefined {
   return seatIn(kernel)?.facts.isLeft === false ? done('seat') : undefined;
 }

@@ -15,7 +15,7 @@ import { nameOfTile } from './tiles.ts';
 export interface DrawnName {
   readonly kind: 'pod' | 'service' | 'shelf';
   readonly name: string;
-  /** What is written for it; '' if nothing is. */
+  /** Its label, or '' if it has none. */
   readonly drawn: string;
 }
 

@@ -6,11 +6,11 @@ import { type Tile, detailsOf, podKeysOf } from './tiles.ts';
 
 /** Each is named by the key of an object or a workload, or by the uid of a pod. */
 export interface Concerns {
-  /** What the step acts on. */
+  /** The things that the step acts on. */
   readonly targets?: readonly string[];
-  /** What the diagnosis has found at fault. */
+  /** The things that the diagnosis has found at fault. */
   readonly faulty?: readonly string[];
-  /** What has the pointer or the focus. */
+  /** The thing that has the pointer or the focus. */
   readonly pointed?: string | undefined;
 }
 

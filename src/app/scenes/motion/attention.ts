@@ -93,7 +93,7 @@ function isAbout(cause: ClusterCause, thing: Thing): boolean {
   return thing.type === 'part' && (KINDS_OF_TOPICS[PARTS[thing.kind].topic]?.includes(cause.kind) ?? false);
 }
 
-/** What a whole motion says about its point. */
+/** The facts about a whole motion that decide its point. */
 interface Focus {
   readonly steps: readonly string[];
   readonly kind: string | undefined;

@@ -6,7 +6,7 @@ import { type DraftStep, lengthOf, scaled } from './motion.ts';
 export interface Pacing {
   /** The caption codes of the story steps to dwell on. The others are played faster. Without any, all are alike. */
   readonly dwellsOn?: readonly string[] | undefined;
-  /** What a step of an explainer is about: things of the scene, and perhaps a kind of event. */
+  /** The subject of an explainer's step: things of the scene, and perhaps a kind of event. */
   readonly subject?: { readonly things: readonly Thing[]; readonly causeKind: string | undefined } | undefined;
   /** What happens up to this position only prepares the point, and is played fastest. */
   readonly dwellsFrom?: number | undefined;

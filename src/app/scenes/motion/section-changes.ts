@@ -1,4 +1,4 @@
-// What travels in the views Labels and Images during one story step: a selector to the pods, and layers to the registry or to a node.
+// The tokens of one story step in the views Labels and Images: a selector to the pods, and layers to the registry or to a node.
 import type { FollowedImage, LabelSelectorFacts, LabelsAnswer } from '#protocol/index.ts';
 import type { SectionAnswer } from '#protocol/motion.ts';
 import type { Cue, Span } from './motion.ts';

@@ -79,7 +79,7 @@ export function captionParts(caption: Caption, i18n: I18n, isPlain = false): rea
   const metric = measured && t('story:measured', measured);
   const reported = leftovers && leftoversText(leftovers, t);
   const skipped = skippedNodes && t('story:skippedNodes', skippedNodes);
-  // What Kubernetes has reported matters more than a guess, and both would not fit.
+  // A warning from Kubernetes matters more than a guess, and both would not fit.
   const guess = reported ? undefined : guessText(caption, i18n);
   const undecided = assumed && withoutDone([{ text: sentence }], i18n)[0]?.text;
   const own = undecided ?? (reported ? beforeLeftovers(sentence, reported, code, i18n) : sentence);

@@ -1,4 +1,4 @@
-// What the visitor's window shows.
+// The contents of the visitor's window.
 //
 //     ┌────────────────────┐
 //     │ ( 203.0.113.2    ) │   the address

@@ -1,4 +1,4 @@
-// What the servers share when they read their command lines.
+// Helpers with which the servers read their command lines.
 import { ENTRYPOINT } from '#lib/catalog/images/catalogue.ts';
 import type { ServerProcess } from '../../linux/process.ts';
 import type { StartMode } from '../../node/process/image-software.ts';

@@ -6,7 +6,7 @@ import { latestRun } from '../../reading/latest-run.ts';
 import type { Details } from '../finding.ts';
 import { type ExaminedContainer, mountedFileCause, mountedFiles, mountedText, originOfFile } from '../storage/mount-causes.ts';
 
-/** What keeps a server in the foreground, by the software of its image. */
+/** The option that keeps a server in the foreground, by the software of its image. */
 const FOREGROUND_SETTINGS: Readonly<Record<string, string>> = {
   redis: 'daemonize no',
   busybox: 'httpd -f',

@@ -41,7 +41,7 @@ export interface OutsideCard extends CardBase {
   readonly type: 'outside';
   /** The last visit of the user's browser came in here. */
   readonly isBrowser: boolean;
-  /** What a first visit would open. Undefined if a Visitors card has the window. */
+  /** The address that a first visit would open. Undefined if a Visitors card has the window. */
   readonly wayIn?: AppObject | undefined;
 }
 

@@ -6,7 +6,7 @@
 // The workloads stand in the tier behind the front, and the data stores behind all of them. A full tier continues in the next one.
 import { type MapCard, isStore } from './cards.ts';
 
-/** What takes up height in a tier: a card, or an edge that passes. */
+/** A card or a passing edge, each of which takes up height in a tier. */
 export interface Occupant {
   readonly tier: number;
   readonly top: number;

@@ -10,7 +10,7 @@ type PodStop = Extract<CauseStop, { type: 'pod' }>;
 
 /** PodParts.module.css leaves about this much room above an opened pod's containers, at their sides, and for the volumes below them. */
 const OPENED_PX = { top: 62, side: 22, volumes: 40 };
-/** What is written in a closed pod goes this far below it, to its words. */
+/** A line that is written in a closed pod goes this far below it, to its words. */
 const BELOW_POD_PX = 44;
 
 const topOf = (box: Box): Point => ({ x: centreOf(box).x, y: box.y });

@@ -1,4 +1,4 @@
-// What travels for a cause: the kind of its token, and the content that the token shows.
+// Chooses the token of a cause: its kind, and the content that it shows.
 import type { ClusterCause, DeedCode } from '#protocol/cluster-cause.ts';
 import { type Box, clamp } from '../../diagram/curve.ts';
 import { shortPodName } from '../../diagram/names.ts';

@@ -1,4 +1,4 @@
-// What a program writes goes to a disk, to a volume of its pod, or to its container's own files.
+// A program's write goes to a disk, to a volume of its pod, or to its container's own files.
 import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer, ClusterDisk } from '#protocol/cluster.ts';
 import type { PodParts, PodSummary, VolumeFile } from '#protocol/index.ts';

@@ -14,7 +14,7 @@ const LINK_FILE_MAX_BYTES = 2 * ADDRESS_MAX;
 
 const downloads = () => import('./download.ts');
 
-/** What a file opens on, and the name under which it is saved. */
+/** The link at which a file opens, and the name under which it is saved. */
 export interface Handout {
   readonly link: URL;
   readonly name: string;

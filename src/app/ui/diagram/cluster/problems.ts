@@ -1,4 +1,4 @@
-// What the diagnosis has found wrong with things that look healthy in the picture.
+// The diagnosis's findings about things that look healthy in the picture.
 import { useMemo } from 'react';
 import type { Finding } from '#protocol/diagnosis.ts';
 import { type Text, textOf } from '#app/scenes/cluster/fit-words.ts';

@@ -1,4 +1,4 @@
-// What the part knows, and what its watch has delivered.
+// Shows the part's knowledge, and the events that its watch has delivered.
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { shortPodName } from '#app/scenes/diagram/names.ts';

@@ -1,4 +1,4 @@
-// What came of the last move: the cluster's answer, and one sentence on what the real part would have done.
+// Shows the result of the last move: the cluster's answer, and one sentence on what the real part would have done.
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
