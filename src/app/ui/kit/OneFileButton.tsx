@@ -32,7 +32,7 @@ export function OneFileButton({ save, testId, label }: OneFileButtonProps): Reac
 
   const appearance = label === undefined ? ({ look: 'outlined' } as const) : { square: true, 'aria-label': label, hint: label };
   return (
-    <span className={styles['saving']}>
+    <div className={styles['saving']}>
       <Button {...appearance} icon="download" unavailable={saving.status === 'packing'} data-testid={testId} onClick={start}>
         {label === undefined && t('oneFile.save')}
       </Button>
@@ -41,6 +41,6 @@ export function OneFileButton({ save, testId, label }: OneFileButtonProps): Reac
         {saving.status === 'saved' && t('oneFile.saved')}
         {saving.status === 'failed' && t('export.failed', { reason: saving.reason })}
       </output>
-    </span>
+    </div>
   );
 }
