@@ -161,8 +161,8 @@ stops:
     view: { name: cluster, layers: [versions], without: [lanes] }
     subject: [newPods]
     says:
-      en: All three pods run 7.4, with the same names and disks.
-      zh-CN: 三个 Pod 都换成了 7.4，名字和磁盘保持不变。
+      en: All three pods have been replaced, and have the same names and disks.
+      zh-CN: 三个 Pod 都换成了新的，名字和磁盘都没变。
     goal:
       - output: { of: *versions, equals: redis:7.4 redis:7.4 redis:7.4 }
       - *threeClaims
