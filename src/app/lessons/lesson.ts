@@ -106,6 +106,8 @@ export interface NearMiss {
 }
 
 interface TaskBase {
+  /** A short heading. A task that has one shows `wanted` from the start, as its goal. */
+  readonly title?: Text;
   readonly ask: Text;
   readonly view?: LessonView;
   readonly showsBrowser?: boolean;

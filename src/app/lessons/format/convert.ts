@@ -137,6 +137,7 @@ function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
   const { ask, view, look, hint, hints = [], predict = [], learned } = written;
   const all = hint === undefined ? hints : [...hints, { text: hint, when: undefined }];
   const common = {
+    ...(written.title !== undefined && { title: textOf(written.title) }),
     ask: textOf(ask),
     view: view && viewOf(view),
     ...(written.browser && { showsBrowser: true }),

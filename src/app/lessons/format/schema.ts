@@ -233,6 +233,7 @@ const nearMiss = z.strictObject({ actions, fails: z.int().min(1).optional().desc
 
 const task = z
   .strictObject({
+    title: text.optional().describe('A short heading. With it, `wanted` is shown from the start.'),
     ask: text,
     view: view.optional(),
     browser: z.boolean().optional().describe('Shows the browser below the task, in place of the editor or the terminal.'),

@@ -17,7 +17,8 @@ import styles from './Lessons.module.css';
 import { goOn } from '#app/ui/actions/start-lesson.ts';
 import { Checklist, Steps } from './Checklist.tsx';
 import { ErrorNote, OwnChangesNote } from './Feedback.tsx';
-import { Ask, PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
+import { PredictionPanel, TaskControls, Verdict } from './TaskPanels.tsx';
+import { TaskText } from './TaskText.tsx';
 import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { useWorld } from '#app/state/store.ts';
 import { LessonAim } from './LessonAim.tsx';
@@ -72,13 +73,7 @@ function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
   if (prediction) return <PredictionPanel prediction={prediction} chosen={asked?.chosen} />;
   return (
     <>
-      {/* A prediction's verdict or a checklist needs the room of the finished task. */}
-      <p
-        className={solved ? styles['past'] : undefined}
-        hidden={solved && task.kind === 'deed' && (task.predictions.length > 0 || task.checklist !== undefined)}
-      >
-        <Ask asked={task} />
-      </p>
+      <TaskText task={task} isSolved={solved} />
       {task.kind === 'deed' && task.checklist && <Checklist checklist={task.checklist} />}
       {task.kind === 'deed' && task.steps && !solved && <Steps steps={task.steps} />}
       {solved ? <Learned task={task} chosen={chosen} /> : <TaskControls task={task} />}
@@ -174,7 +169,7 @@ function TaskPanel(): React.JSX.Element | null {
   return (
     <div className={styles['panel']} data-testid="lesson">
       <LessonHeader lesson={lesson} at={at} reading={reading} onRead={setReading} />
-      {at <= 0 && !solved && <LessonAim lesson={lesson} />}
+      {at <= 0 && !solved && !lesson.tasks[0]?.title && <LessonAim lesson={lesson} />}
       {reading !== undefined && (
         <div className={styles['task']} aria-live="polite">
           <EarlierTask lesson={lesson} at={at} reading={reading} onClose={() => setReading(undefined)} />

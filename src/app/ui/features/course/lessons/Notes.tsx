@@ -12,6 +12,7 @@ import { Button } from '#app/ui/kit/Button.tsx';
 import { ActionName } from './ActionName.tsx';
 import { FileQuote } from './FileQuote.tsx';
 import styles from './Notes.module.css';
+import { shownGoalOf } from './shown-goal.ts';
 import { Words } from './Words.tsx';
 
 i18next.addResourceBundle('en', 'notes', texts);
@@ -110,6 +111,7 @@ function Note({ number, task, record, actions }: NoteProps): React.JSX.Element {
   const { t } = useTranslation(['notes', 'lessons']);
   const parts = task.kind === 'deed' ? (task.checklist ?? task.steps) : undefined;
   const predictions = task.kind === 'deed' ? task.predictions : [];
+  const goal = shownGoalOf(task);
   // An address can skip a task, and its explanation would then give the solution away.
   const isSkipped = useCluster(({ info }) => info?.lesson?.assigned !== undefined) && !record.solvedAt && !record.choices;
 
@@ -120,6 +122,12 @@ function Note({ number, task, record, actions }: NoteProps): React.JSX.Element {
         <p>
           <Words text={task.ask} readOnly />
         </p>
+        {goal && (
+          <p>
+            {t('lessons:goal')}
+            <Words text={goal} readOnly />
+          </p>
+        )}
         {parts && (
           <ol>
             {parts.map(({ text }, index) => (

@@ -2,8 +2,11 @@
 import { useTranslation } from 'react-i18next';
 import { hasCondition } from '#app/lessons/goals/goal.ts';
 import type { Task } from '#app/lessons/lesson.ts';
+import { topicCheckedBy } from '#app/lessons/path.ts';
 import { askHint } from '#app/lessons/player.ts';
-import { useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { type LessonState, isOnPath, useIsHidden, useLesson } from '#app/lessons/state.ts';
+import { storedIds } from '#app/lessons/stored-progress.ts';
+import { splitVariantId } from '#app/lessons/variant.ts';
 import { useWorld } from '#app/state/store.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { restartTask, showSolution } from '#app/ui/actions/task-help.ts';
@@ -12,6 +15,12 @@ import { FeedbackText, LookReminder, UnappliedNote, useIsLost } from './Feedback
 import styles from './Lessons.module.css';
 import { Words } from './Words.tsx';
 import { InTaskBar } from '#app/ui/diagram/InTaskBar.tsx';
+
+/** The task of a topic's check earns its tick only if it is solved without hints. */
+function doesHintCostTick(state: LessonState): boolean {
+  const topic = isOnPath(state) ? topicCheckedBy(splitVariantId(state.lesson?.id ?? '').baseId) : undefined;
+  return topic !== undefined && !storedIds('solved').has(topic);
+}
 
 function Hints(): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -35,6 +44,7 @@ export function TaskHelp({ task, mainButton }: { readonly task: Task; readonly m
   // After a reload, the task is shown while the cluster is still being replayed.
   const isReady = useWorld((state) => state.status === 'ready');
   const isLost = useIsLost();
+  const hintLabel = useLesson(doesHintCostTick) ? 'hintForTick' : 'hint';
   const hasHint = hinted ? hasMoreHints : task.hints.length > 0;
   const hasSolution =
     task.kind === 'deed' && (task.solution.length > 0 || hasCondition(task.goal, 'answer') || feedback?.state === 'missed');
@@ -52,7 +62,7 @@ export function TaskHelp({ task, mainButton }: { readonly task: Task; readonly m
       <div className={styles['help']}>
         {mainButton}
         <InTaskBar slot="help">
-          {hasHint && button('lesson-hint', t(hinted ? 'anotherHint' : 'hint'), askHint)}
+          {hasHint && button('lesson-hint', t(hinted ? 'anotherHint' : hintLabel), askHint)}
           {canSolve && button('lesson-show', t('show'), showSolution)}
           {isLost && button('lesson-missed-restart', t('restart.label'), restartTask)}
         </InTaskBar>

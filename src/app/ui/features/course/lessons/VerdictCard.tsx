@@ -8,6 +8,7 @@ import type { ActionTask } from '#app/lessons/lesson.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { sentenceOf } from '#app/ui/diagram/findings/texts.ts';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
+import { shownGoalOf } from './shown-goal.ts';
 import styles from './VerdictCard.module.css';
 import { VerdictFix } from './VerdictFix.tsx';
 import { Words } from './Words.tsx';
@@ -61,7 +62,7 @@ function GoalRows({ feedback, task }: { readonly feedback: Feedback; readonly ta
   const text = isAnswered ? t('wrongAnswer', { answer: wrongAnswer }) : nowText(feedback, hidesCauses);
   return (
     <>
-      <Row name="wanted">{task.wanted ? <Words text={task.wanted} label /> : wantedText(feedback)}</Row>
+      {!shownGoalOf(task) && <Row name="wanted">{task.wanted ? <Words text={task.wanted} label /> : wantedText(feedback)}</Row>}
       <Row name="now">{now?.judgement && !hidesCauses ? <Judged {...now.judgement} /> : text}</Row>
     </>
   );
