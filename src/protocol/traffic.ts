@@ -2,12 +2,13 @@
 import type { CommandLine } from '#workstation/kubectl/messages.ts';
 import type { TrafficSecond } from '#sim/addons/visitors/history.ts';
 import type { PodSummary } from './picture.ts';
-import type { VisitLog } from './visits.ts';
+import type { RecentVisits, VisitLog } from './visits.ts';
 
 export type { TrafficSecond };
 
 export type TrafficQuery =
-  | { readonly type: 'traffic' }
+  /** `withRecent` adds the whole text of the latest answers. */
+  | { readonly type: 'traffic'; readonly withRecent?: boolean }
   /** Runs each list of commands in its own copy of the cluster. `target` is the key of a Service or an Ingress with visitors. */
   | {
       readonly type: 'futures';
@@ -77,7 +78,7 @@ export interface VisitorsTraffic {
 export interface TrafficAnswer {
   readonly type: 'traffic';
   readonly nowUs: number;
-  readonly visitors: readonly (VisitorsTraffic & { readonly log: VisitLog })[];
+  readonly visitors: readonly (VisitorsTraffic & { readonly log: VisitLog; readonly recent: RecentVisits | undefined })[];
   /** Set if the browser has a page. */
   readonly browser: VisitLog | undefined;
   readonly sources: readonly TrafficSource[];

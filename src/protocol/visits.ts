@@ -23,5 +23,20 @@ export interface VisitLog {
   readonly marks: readonly ('answered' | 'failed')[];
 }
 
+/** Recent visits that ended in the same way. */
+export interface AlikeVisits {
+  readonly count: number;
+  readonly hasFailed: boolean;
+  /** All the text that a browser would show, with single spaces and without empty lines. */
+  readonly text: string;
+}
+
+/** The latest visits of one group of visitors, for the goals of lessons. */
+export interface RecentVisits {
+  readonly groups: readonly AlikeVisits[];
+  /** The time at which the last failed visit ended, if one has. */
+  readonly lastFailureUs: number | undefined;
+}
+
 /** The most marks that a log has. */
 export const MARKS_MAX = 16;

@@ -179,7 +179,7 @@ export function answer(session: Session, picture: Picture, query: PlayheadQuery,
     case 'proxyRules':
       return proxyRulesAnswer(session.kernel, query);
     case 'traffic':
-      return trafficAnswer(session);
+      return trafficAnswer(session, query.withRecent);
     case 'futures':
       return futuresAnswer(session.kernel, query);
     case 'rollout':

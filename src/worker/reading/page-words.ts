@@ -59,14 +59,13 @@ function shortened(line: string): string {
 function linesOf(text: string): readonly string[] {
   const lines = text.split('\n').map((line) => line.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim());
   // The brace that opens a JSON document says nothing.
-  return lines
-    .filter((line) => !/^[[\]{},]*$/.test(line))
-    .slice(0, LINES_MAX)
-    .map(shortened);
+  return lines.filter((line) => !/^[[\]{},]*$/.test(line));
 }
 
-/** Returns the first lines of a body. A page that shows nothing without its scripts has its title. */
-export function pageWords(type: string, body: string): readonly string[] {
+const firstOf = (lines: readonly string[]): readonly string[] => lines.slice(0, LINES_MAX).map(shortened);
+
+/** A page that shows nothing without its scripts has its title. */
+function pageLines(type: string, body: string): readonly string[] {
   const text = body.slice(0, READ_LETTERS_MAX);
   if (type !== 'text/html') return linesOf(text);
 
@@ -74,11 +73,17 @@ export function pageWords(type: string, body: string): readonly string[] {
   return lines.length > 0 ? lines : linesOf(textOfHtml(/<title>([^<]*)/i.exec(text)?.[1] ?? ''));
 }
 
-/** Returns the first lines of a raw response. A server that does not speak HTTP is read as plain text. */
-export function responseWords(response: string): readonly string[] {
+/** Returns all lines of a raw response. A server that does not speak HTTP is read as plain text. */
+export function responseLines(response: string): readonly string[] {
   const headEnd = response.startsWith('HTTP/') ? response.indexOf('\r\n\r\n') : -1;
-  if (headEnd < 0) return pageWords('text/plain', response);
+  if (headEnd < 0) return pageLines('text/plain', response);
 
   const type = /^content-type: *([^;\s]+)/im.exec(response.slice(0, headEnd))?.[1] ?? 'text/plain';
-  return pageWords(type.toLowerCase(), response.slice(headEnd + '\r\n\r\n'.length));
+  return pageLines(type.toLowerCase(), response.slice(headEnd + '\r\n\r\n'.length));
 }
+
+/** Returns the first lines of a body. */
+export const pageWords = (type: string, body: string): readonly string[] => firstOf(pageLines(type, body));
+
+/** Returns the first lines of a raw response. */
+export const responseWords = (response: string): readonly string[] => firstOf(responseLines(response));

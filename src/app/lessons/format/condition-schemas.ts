@@ -91,8 +91,15 @@ const traffic = z
     rate: range.default({ min: 1 }).describe('Requests per second; at least 1 unless given.'),
     failed: range.optional().describe('The number of requests that failed in the last `seconds`.'),
     seconds: z.int().min(1).max(900).default(30),
+    since: z.literal('task').optional().describe('Counts the failures since the first action of this task, in place of `seconds`.'),
+    page: z
+      .strictObject({ ...matchFields, lacks: scalar.optional() })
+      .superRefine(someOf('equals', 'contains', 'matches', 'lacks'))
+      .optional()
+      .describe('Each of the last 30 visits got a page with this text, as a browser shows it.'),
   })
   .superRefine(oneOf('service', 'ingress'))
+  .superRefine(onlyWith('failed', 'since'))
   .describe('A Visitors card is attached to this Service or Ingress.');
 
 const connects = z

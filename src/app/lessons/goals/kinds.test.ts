@@ -104,3 +104,27 @@ test('the checks of a project and its trials need no names, and give their reaso
   expect(bare).toMatchObject({ judgement: { weakness: { code: 'noOwner', workload: 'any' } } });
   expect(await attempt('kubectl delete pod any -n mine', 'kubectl create deployment any --image=nginx:1.27 -n mine')).toBe('met');
 });
+
+const echo = (name: string, text: string): string =>
+  `kubectl run ${name} --image=hashicorp/http-echo:1.0 --labels=app=web --env=ECHO_TEXT=${text}`;
+const EXPOSE = 'kubectl create service nodeport web --tcp=5678';
+const VISITORS: Act = { input: { type: 'visitors', kind: 'Service', namespace: 'default', name: 'web', rate: 5 } };
+const WAIT = 'sleep 10';
+
+test('traffic with a page names what the visitors get instead', async () => {
+  const attempt = await start('goal: {traffic: {service: web, page: {contains: Open, lacks: Test}}}');
+
+  expect(await attempt(EXPOSE)).toMatchObject({ code: 'noVisitors' });
+  expect(await attempt(VISITORS, WAIT)).toMatchObject({ code: 'allFail' });
+  expect(await attempt(echo('copy', 'Open-Test'), WAIT)).toMatchObject({ code: 'allGet', params: { text: 'Open-Test' } });
+  expect(await attempt(echo('real', 'Open'), WAIT)).toMatchObject({ code: 'someGet', params: { text: 'Open-Test', total: 30 } });
+  expect(await attempt('kubectl label pod copy app-', WAIT)).toBe('met');
+});
+
+test('traffic since the task began remembers a failure after the site is back', async () => {
+  const attempt = await start('goal: {traffic: {service: web, page: {contains: Open}, failed: {max: 0}, since: task}}');
+
+  expect(await attempt(echo('real', 'Open'), EXPOSE, VISITORS, WAIT)).toBe('met');
+  expect(await attempt('kubectl label pod real app-', WAIT)).toMatchObject({ code: 'allFail' });
+  expect(await attempt('kubectl label pod real app=web', 'sleep 60')).toMatchObject({ code: 'failedInTask' });
+});

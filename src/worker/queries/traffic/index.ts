@@ -13,6 +13,7 @@ import { browserOf } from '../../reading/browser.ts';
 import { ClusterReader } from '../../reading/cluster-reader.ts';
 import { currentAction } from '../../reading/lanes/action.ts';
 import { historyOf } from '../../reading/lanes/history.ts';
+import { recentVisits } from '../../reading/recent-visits.ts';
 import { browserLog, visitorsLog } from '../../reading/visit-log.ts';
 import { LATEST_US, visitorGroups, visitorsTraffic } from '../../reading/visitors.ts';
 import { keyOf, podAt, podsBehind, visitorsKey } from './cluster.ts';
@@ -113,7 +114,7 @@ function sourcesOf(requests: readonly EndedRequest[], visitors: readonly Visitor
   return [...cards, ...pods];
 }
 
-export function trafficAnswer(session: Session): TrafficAnswer {
+export function trafficAnswer(session: Session, withRecent = false): TrafficAnswer {
   const { kernel } = session;
   const { nowUs } = kernel;
   const groups = [...visitorGroups(kernel)];
@@ -124,6 +125,7 @@ export function trafficAnswer(session: Session): TrafficAnswer {
   const visitors = groups.map(([target, group]) => ({
     ...visitorsTraffic(target, group, nowUs),
     log: visitorsLog(cluster, group, sinceUs),
+    recent: withRecent ? recentVisits(group) : undefined,
   }));
   const browser = browserLog(browserOf(kernel), sinceUs);
   const requests = recentRequests(kernel, WINDOW_US);
