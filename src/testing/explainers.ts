@@ -15,7 +15,7 @@ import { hostDriver } from '#server/host-driver.ts';
 import { isPlacementNote } from '#worker/diagnosis/scheduling/placement-notes.ts';
 
 /** About three minutes, with time to look at the pictures. */
-const WORDS = { min: 250, max: 560 };
+const WORDS = { min: 120, max: 560 };
 
 const trimmedLines = (text: string): readonly string[] => text.split('\n').map((line) => line.trim());
 const fileTextsOf = (input: UserInput): readonly string[] => {

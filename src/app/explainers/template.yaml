@@ -22,7 +22,7 @@ cluster: { nodes: 2 }
 thumbnail: 1
 
 # Three to seven stops, each of which goes on in the cluster that the previous one left.
-# Their English paragraphs and the answer have 250 to 560 words in all.
+# Their English paragraphs and the answer have 120 to 560 words in all.
 stops:
   - name: { en: One copy, zh-CN: 只有一份 }
     # **Stars** mark a term where it is explained. A link highlights a thing in the picture, and both languages need the same links.

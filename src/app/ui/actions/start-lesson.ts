@@ -1,7 +1,6 @@
 // Starts, continues and leaves lessons. While a lesson is open, the editor has only its files.
 import '../kit/texts/lessons.ts';
 import i18next from 'i18next';
-import { LESSON_IDS } from '#app/lessons/content/course.ts';
 import { loadBuiltInLesson } from '#app/lessons/content/on-demand.ts';
 import { type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import { fileNamedIn, firstFileOf, firstLineOf } from '#app/lessons/main-button/task-file.ts';
@@ -267,8 +266,6 @@ export async function startBuiltInLesson(id: string): Promise<void> {
   const lesson = await loadBuiltInLesson(id);
   if (lesson) await startLesson(lesson);
 }
-
-export const startFirstLesson = (): Promise<void> => startBuiltInLesson(LESSON_IDS[0] ?? '');
 
 /** Goes to the next task and activates its file. */
 export function goOn(): void {

@@ -8,17 +8,14 @@ const letterOf = (index: number): string => String.fromCharCode('A'.charCodeAt(0
 export function AllBranches({ paragraph, language }: { readonly paragraph: Paragraph; readonly language: Language }): React.ReactNode {
   const { branches } = paragraph;
   const hasChoice = branches.length > 1;
-  if (!hasChoice && !branches[0].lines) return undefined;
-
   return (
     <div className="explainer-full explainer-branches">
       {branches.map((branch, index) => (
         <div key={index}>
-          {hasChoice && (
-            <p>
-              <b>{branch.label?.[language]}</b> <Prose markup={branch.says[language]} />
-            </p>
-          )}
+          <p>
+            {hasChoice && <b>{branch.label?.[language]} </b>}
+            <Prose markup={branch.says[language]} />
+          </p>
           <DecidingLines branch={branch} />
         </div>
       ))}

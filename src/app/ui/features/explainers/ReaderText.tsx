@@ -20,6 +20,7 @@ import { isFolded, isUnasked, useReader } from '../../actions/reading/reader-sta
 import { ReaderKnobs } from './ReaderKnobs.tsx';
 import { TEXT_ID, followScrolling, restoreScrollPosition, stepParagraph, unfoldParagraph } from './scrolling.ts';
 import { SkipDocker } from './SkipDocker.tsx';
+import { StepResult } from './StepResult.tsx';
 import './article.css';
 import './handout.css';
 
@@ -56,7 +57,13 @@ function Branches({ paragraph: { branches, knobSet }, index }: DetailsProps): Re
   const branch = branches[chosen] ?? branches[0];
   const isDue = useClock(isWithinMotion);
   if (knobSet) return <ReaderKnobs knobSet={knobSet} index={index} says={branch.says} />;
-  if (branches.length === 1) return <DecidingLines branch={branch} />;
+  if (branches.length === 1)
+    return (
+      <>
+        <DecidingLines branch={branch} />
+        <StepResult says={branch.says} index={index} />
+      </>
+    );
 
   return (
     <>

@@ -10,9 +10,9 @@ import { closesDeployment, showTiers, useTiers } from '../../actions/screen/tier
 import { showDecision } from '../../actions/show-decision.ts';
 import { Button } from '../../kit/Button.tsx';
 
-async function startCourse(): Promise<void> {
-  const { startFirstLesson } = await import('../../actions/start-lesson.ts');
-  await startFirstLesson();
+async function openFirstTopic(): Promise<void> {
+  const { startCourse } = await import('../../actions/reading/go-to-step.ts');
+  startCourse();
 }
 
 /** The way to the course, until the main button leads there itself. After the first story, the question about the nodes has its place. */
@@ -26,7 +26,7 @@ export function FirstLessonOffer(): React.ReactNode {
   if (!(isNewcomer || isBetweenOffers) || !hasRoom) return undefined;
 
   return (
-    <Button look="outlined" data-testid="first-lesson" onClick={() => void startCourse().catch(reportFailure)}>
+    <Button look="outlined" data-testid="first-lesson" onClick={() => void openFirstTopic().catch(reportFailure)}>
       {t('firstLesson')}
     </Button>
   );
