@@ -24,8 +24,16 @@ export interface WorldConfig {
   readonly snapshot?: { readonly objects: readonly { readonly kind: string }[]; readonly downNodes: readonly string[] };
 }
 
-/** A user action. A session stores these inputs, not their effects. */
-export type UserInput =
+/** The place of an event in a lesson: the index of its task, and its index among that task's events. */
+export interface EventPlace {
+  readonly task: number;
+  readonly index: number;
+}
+
+/** A user action. A session stores these inputs, not their effects. `event` marks one that a lesson's task has given. */
+export type UserInput = Action & { readonly event?: EventPlace };
+
+type Action =
   /**
    * `looks` marks a read-only command, which undo skips. `imageFacts` has what the open projects newly say about its images. The last two
    * files of a saved `kubectl edit` are the text that was opened and the edited text, in that order.

@@ -1,7 +1,7 @@
 // A parsed lesson. format/ reads it from YAML, as docs/en/teacher/writing-lessons.md describes.
 import type { Language } from '#app/i18n/index.ts';
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
-import type { FileText, UserInput, ViewId, WorldConfig } from '#protocol/index.ts';
+import type { EventPlace, FileText, UserInput, ViewId, WorldConfig } from '#protocol/index.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
 import type { Level } from '#app/state/level.ts';
 import type { ExplorerPanel, InspectorTab } from '#app/state/selection.ts';
@@ -14,12 +14,14 @@ import type { Goal } from './goals/goal.ts';
 export type Text = Readonly<Record<Language, string>>;
 
 /** An action on the cluster. Each one becomes exactly one input of the session. */
-export type Act =
+export type Act = { readonly event?: EventPlace } &
   /** `files` are given to the command in addition to the lesson's. */
-  | { readonly command: string; readonly files?: readonly FileText[] }
-  /** Applies one of the lesson's files, after replacing its text with `text` and making the replacements in `changes`. */
-  | { readonly apply: string; readonly text?: string; readonly changes?: readonly (readonly [from: string, to: string])[] }
-  | { readonly input: UserInput };
+  (
+    | { readonly command: string; readonly files?: readonly FileText[] }
+    /** Applies one of the lesson's files, after replacing its text with `text` and making the replacements in `changes`. */
+    | { readonly apply: string; readonly text?: string; readonly changes?: readonly (readonly [from: string, to: string])[] }
+    | { readonly input: UserInput }
+  );
 
 export interface LessonView {
   readonly name: ViewId;
@@ -105,6 +107,13 @@ export interface NearMiss {
   readonly fails?: number;
 }
 
+/** An action that happens to the student during a task. */
+export interface TaskEvent {
+  readonly act: Act;
+  /** Shown below the task once the event has happened. */
+  readonly says?: Text;
+}
+
 interface TaskBase {
   /** A short heading. A task that has one shows `wanted` from the start, as its goal. */
   readonly title?: Text;
@@ -135,6 +144,10 @@ export interface ActionTask extends TaskBase {
   /** The goal may hold for only a moment. Any other must still hold when the cluster comes to rest. */
   readonly isPassing: boolean;
   readonly predictions: readonly Prediction[];
+  /** The first happens when the task opens, and each later one when playback has come to rest. */
+  readonly events?: readonly TaskEvent[];
+  /** Try again rewinds the cluster, and keeps the editor's `files`. With `changes`, it repeats the student's changes before the events. */
+  readonly tryAgain?: 'files' | 'changes';
   /** One way to reach the goal, for learners who are stuck and for checking the lesson. Empty if waiting is enough. */
   readonly solution: readonly Act[];
   /** Other right solutions. Like the near misses, they run only when the lesson is checked. */
@@ -251,7 +264,8 @@ export function filesBefore({ files, tasks }: Pick<Lesson, 'files' | 'tasks'>, a
 }
 
 /** Converts an action to a user input. */
-export function inputOf(act: Act, files: readonly FileText[]): UserInput {
+export function inputOf({ event, ...act }: Act, files: readonly FileText[]): UserInput {
+  if (event) return { ...inputOf(act, files), event };
   if ('input' in act) return act.input;
   if ('command' in act) return { type: 'kubectl', ...commandLineOf(act.command, files, act.files) };
   const file = appliedFile(act, files);

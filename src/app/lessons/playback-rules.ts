@@ -170,10 +170,14 @@ export class TaskPlayback {
 
     const isDue = isQuiet || refused !== undefined || localLine !== undefined || context.answer !== undefined;
     if (!isDue && (await cluster.query({ type: 'storyEnd' })).position !== undefined) return undefined;
+
+    const open = { lesson, at, task, cluster, context, hidesCauses, localLine };
+    const { lastCheck } = this;
+    if (task.tryAgain && lastCheck?.isLost && !refused && !localLine?.stderr)
+      return (await import('./feedback/lost-try.ts')).feedbackOnLostTry(lastCheck, open, inputs);
     if (inputs.length === 0 && context.answer === undefined && localLine === undefined) return { state: 'untouched' };
 
     const { feedbackOn, feedbackOnChecklist } = await import('./feedback/feedback.ts');
-    const open = { lesson, at, task, cluster, context, hidesCauses, localLine };
     if (task.checklist) return feedbackOnChecklist(open, inputs, this.lastCheck?.items ?? []);
 
     const stepsAt = (position: number): readonly boolean[] =>

@@ -25,7 +25,9 @@ export function hasTakenOtherSteps(): boolean {
   const { setupInputs, fromPosition } = currentContext(lesson);
   const { inputs, outputs } = useWorld.getState().model;
   const failed = new Set(outputs.filter(({ exitCode }) => exitCode).map(({ inputIndex }) => inputIndex));
-  const own = inputs.filter(({ position }, index) => index >= setupInputs && position >= fromPosition && !failed.has(index));
+  const own = inputs.filter(
+    ({ input, position }, index) => index >= setupInputs && position >= fromPosition && !failed.has(index) && !input.event,
+  );
   return hasOtherActions(
     afterQuestions(lesson, at, own).map(({ input }) => input),
     solutionInputs(lesson, at),
@@ -42,7 +44,7 @@ export async function ownChanges(includesCurrentTask: boolean): Promise<readonly
   const outputOf = new Map(outputs.map((output) => [output.inputIndex, output]));
   const solving = new Set(records().map(({ solvedAt }) => solvedAt?.after?.input));
   const own = inputs.flatMap(({ input, position }, index) => {
-    const isIncluded = index >= setupInputs && (includesCurrentTask || position < fromPosition);
+    const isIncluded = index >= setupInputs && !input.event && (includesCurrentTask || position < fromPosition);
     return isIncluded ? { index, input, output: outputOf.get(index), hasSolvedTask: solving.has(index) } : [];
   });
   return findOwnChanges({ lesson, at, cluster: world }, own);

@@ -65,6 +65,8 @@ export interface Feedback {
   /** In a checklist, the index of the item that the cause is about. */
   readonly item?: number;
   readonly because?: Cause | undefined;
+  /** The goal can be met only after Try again. */
+  readonly isTryLost?: true;
   /** The error of the command that the cause is about, as the program printed it. */
   readonly stderr?: string | undefined;
 }

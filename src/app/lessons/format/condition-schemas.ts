@@ -92,6 +92,7 @@ const traffic = z
     failed: range.optional().describe('The number of requests that failed in the last `seconds`.'),
     seconds: z.int().min(1).max(900).default(30),
     since: z.literal('task').optional().describe('Counts the failures since the first action of this task, in place of `seconds`.'),
+    after: z.int().min(1).max(900).optional().describe('With `since`, leaves out the failures of this many seconds at the start.'),
     page: z
       .strictObject({ ...matchFields, lacks: scalar.optional() })
       .superRefine(someOf('equals', 'contains', 'matches', 'lacks'))
@@ -100,6 +101,7 @@ const traffic = z
   })
   .superRefine(oneOf('service', 'ingress'))
   .superRefine(onlyWith('failed', 'since'))
+  .superRefine(onlyWith('since', 'after'))
   .describe('A Visitors card is attached to this Service or Ingress.');
 
 const connects = z
@@ -168,6 +170,10 @@ const seat = z
   .strictObject({ maxMistakes: z.int().min(0).optional() })
   .describe('The student has played a seat’s round to its end during this task, and has left the seat.');
 
+const events = z
+  .strictObject({ count: z.int().min(1) })
+  .describe('This many of the task’s events are over. By default, a task waits for all of them.');
+
 export const CONDITION_SCHEMAS = {
   objects,
   output,
@@ -185,6 +191,7 @@ export const CONDITION_SCHEMAS = {
   trials,
   project,
   seat,
+  events,
 };
 
 export type KindName = keyof typeof CONDITION_SCHEMAS;

@@ -14,6 +14,7 @@ import {
   type LessonView,
   type Step,
   type Task,
+  type TaskEvent,
   type Text,
   inputOf,
 } from '../lesson.ts';
@@ -133,7 +134,20 @@ function stepOf({ text, entries = [], goal: own = [] }: NonNullable<WrittenTask[
   return { text: textOf(text), goal: [...entriesOf(own), ...entriesOf(goal).filter((_entry, index) => entries.includes(index + 1))] };
 }
 
-function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
+function eventsOf({ events }: WrittenTask, task: number): readonly TaskEvent[] | undefined {
+  return events?.map(({ says, ...action }, index) => ({ act: { ...actOf(action), event: { task, index } }, says: optionalText(says) }));
+}
+
+/** Adds the conditions that a task's seat and events imply. */
+function wholeGoalOf(goal: Goal, { seat, events }: WrittenTask): Goal {
+  const implied: readonly Goal[] = [
+    ...(seat && !hasCondition(goal, 'seat') ? [{ seat: {} }] : []),
+    ...(events && !hasCondition(goal, 'events') ? [{ events: { count: events.length } }] : []),
+  ];
+  return implied.length > 0 ? [...entriesOf(goal), ...implied] : goal;
+}
+
+function taskOf(written: WrittenTask, at: number, isPassingByDefault: boolean): Task {
   const { ask, view, look, hint, hints = [], predict = [], learned } = written;
   const all = hint === undefined ? hints : [...hints, { text: hint, when: undefined }];
   const common = {
@@ -156,13 +170,15 @@ function taskOf(written: WrittenTask, isPassingByDefault: boolean): Task {
   return {
     ...common,
     kind: 'deed',
-    goal: seat && !hasCondition(goal, 'seat') ? [...entriesOf(goal), { seat: {} }] : goal,
+    goal: wholeGoalOf(goal, written),
     wanted: optionalText(written.wanted),
     checklist,
     steps: written.steps?.map((step) => stepOf(step, goal)),
     clues: written.clues,
     isPassing: written.passing ?? isPassingByDefault,
     predictions: predict.map((each) => ({ before: each.before, ask: textOf(each.ask), ...choiceOf(each) })),
+    ...(written.events && { events: eventsOf(written, at) }),
+    ...(written.tryAgain && { tryAgain: written.tryAgain }),
     solution: solutionOf(written.solution),
     alternatives: written.alternatives?.map(solutionOf),
     nearMisses: written.nearMisses?.map(({ actions, fails }) => ({ actions: solutionOf(actions), fails })),
@@ -186,7 +202,7 @@ export function lessonOf(document: ValidDocument, identity: Pick<Lesson, 'id' | 
     hostProcesses: document.hostProcesses,
     files: (document.files ?? []).map((file) => fileOf(file, behaviorOf(config.options))),
     before: (document.setup ?? []).map(actOf),
-    tasks: document.tasks.map((task) => taskOf(task, behaviorOf(config.options) < JUDGED_AT_REST_SINCE)),
+    tasks: document.tasks.map((task, at) => taskOf(task, at, behaviorOf(config.options) < JUDGED_AT_REST_SINCE)),
     debrief: optionalText(document.debrief),
     ability: optionalText(document.ability),
     docs: document.docs,

@@ -1,6 +1,7 @@
 // Checks that actions refer only to files and texts that exist at that point in the lesson, which the schema cannot express.
 import type { FileText } from '#protocol/index.ts';
 import { type Act, type Lesson, experimentsOf, filesAfter } from '../lesson.ts';
+import { eventActsOf } from '../events/events.ts';
 import { splitCommand } from '#app/state/command-line.ts';
 import type { FieldIssue } from './problems.ts';
 
@@ -48,6 +49,7 @@ export function referenceIssues(lesson: Lesson, isList: (path: FieldIssue['path'
     for (const { actions, prediction } of experimentsOf(task))
       check(actions, files, ['tasks', at, ...(prediction === undefined ? [] : ['predict', prediction]), 'experiment', 'actions']);
     if (task.kind !== 'deed') continue;
+    check(eventActsOf(task), files, ['tasks', at, 'events']);
     for (const [index, acts] of (task.alternatives ?? []).entries()) check(acts, files, ['tasks', at, 'alternatives', index]);
     for (const [index, { actions }] of (task.nearMisses ?? []).entries())
       check(actions, files, ['tasks', at, 'nearMisses', index, 'actions']);

@@ -155,6 +155,8 @@ const action = z
   .superRefine(onlyWith('apply', 'text', 'replace'))
   .meta({ id: 'action' });
 
+const taskEvent = action.safeExtend({ says: text.optional().describe('Shown below the task once the event has happened.') });
+
 const actions = z.union([action, z.array(action).max(30)]);
 
 const experiment = z
@@ -241,6 +243,16 @@ const task = z
     seat: takeSchema
       .optional()
       .describe('The student does this part’s job. The solution lists the moves between taking and leaving the seat.'),
+    events: z
+      .array(taskEvent)
+      .min(1)
+      .max(20)
+      .optional()
+      .describe('The first happens when the task opens, and each later one when playback has come to rest.'),
+    tryAgain: z
+      .enum(['files', 'changes'])
+      .optional()
+      .describe('Try again rewinds the cluster. With changes, it repeats the student’s changes before the events.'),
     goal: goalSchema.optional(),
     wanted: text.optional().describe('The goal in words, shown after an attempt that misses.'),
     steps: z.array(step).min(2).max(8).optional().describe('A tick list for a task with several actions.'),
@@ -273,7 +285,7 @@ const task = z
       'passing',
     )({ ...written, goal: written.goal ?? written.checklist }, context),
   )
-  .superRefine(onlyWith('goal', 'steps', 'clues', 'seat'))
+  .superRefine(onlyWith('goal', 'steps', 'clues', 'seat', 'events', 'tryAgain'))
   .superRefine(({ goal = [], steps = [] }, context) => {
     const max = entriesOf(goal).length;
     for (const [index, { entries = [] }] of steps.entries())

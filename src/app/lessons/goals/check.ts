@@ -26,6 +26,8 @@ export interface GoalCheck {
   readonly holds: boolean;
   /** The goal still lacks a command, a fault or an answer, so waiting cannot reach it. */
   readonly needsInput: boolean;
+  /** Something has happened after which the goal can never hold, such as a failed visit. */
+  readonly isLost?: boolean;
   /** The moment that was checked. */
   readonly at: Moment;
   /** The time at which the goal's commands ended in their copies of the cluster. */
@@ -83,8 +85,16 @@ function culpritOf(goal: Goal, holds: (condition: SingleGoal) => boolean, wanted
 
 function observationOf(goal: Goal, { setupInputs, fromPosition }: TaskContext, queriesFor = queriesOf): ObserveQuery {
   const queries = conditionsOf(goal).flatMap(queriesFor);
-  return { type: 'observe', queries, fromInput: setupInputs, fromPosition, outputs: hasCondition(goal, 'ran') };
+  return {
+    type: 'observe',
+    queries,
+    fromInput: setupInputs,
+    fromPosition,
+    outputs: hasCondition(goal, 'ran') || hasCondition(goal, 'events'),
+  };
 }
+
+const isOwn = ({ input }: ObservedInput): boolean => input.event === undefined;
 
 /** Takes the goal's answers from the start of `remaining`. */
 function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefined, remaining = [...observed.answers]): GoalCheck {
@@ -94,7 +104,8 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
   const matcher = new Matcher();
   const evidenceFor = (condition: SingleGoal): Evidence => ({
     answers: answersOf.get(condition) ?? [],
-    inputs: observed.inputs,
+    inputs: observed.inputs.filter(isOwn),
+    events: observed.inputs.filter((each) => !isOwn(each)),
     typedAnswer,
     matcher,
   });
@@ -114,10 +125,22 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
     if (condition.seat) return holds(condition);
     return answersOf.get(condition)?.length !== 0 || (condition.ran !== undefined && isRunning) || holds(condition);
   };
+  const isLost = !isPossible(goal, (condition) => {
+    const [kind, spec] = kindOf(condition);
+    return !kind.isLost?.(spec, evidenceFor(condition));
+  });
   const { position, atUs } = observed;
   const seenUs = [...answersOf.values()].flat().reduce((latest, each) => Math.max(latest, each.type === 'tryOut' ? each.endUs : 0), atUs);
-  const [isMet, needsInput, culprit] = [combine(goal, holds), !isPossible(goal, canHold), culpritOf(goal, holds)];
-  return { holds: isMet, needsInput, at: { position, atUs }, seenUs, culprit, finding: culprit && findingOf(culprit) };
+  const [isMet, needsInput, culprit] = [combine(goal, holds), isLost || !isPossible(goal, canHold), culpritOf(goal, holds)];
+  return {
+    holds: isMet,
+    needsInput,
+    ...(isLost && { isLost }),
+    at: { position, atUs },
+    seenUs,
+    culprit,
+    finding: culprit && findingOf(culprit),
+  };
 }
 
 /** Checks a goal at the playhead, with one query, so that playback cannot move between its conditions. */
@@ -142,13 +165,13 @@ export async function checkWithSteps(
 
 /** Returns the student's inputs in a task, with their outputs. */
 export async function observeInputs(cluster: Cluster, context: TaskContext): Promise<readonly ObservedInput[]> {
-  return (await withPatterns(cluster.query({ ...observationOf([], context), outputs: true }))).inputs;
+  return (await withPatterns(cluster.query({ ...observationOf([], context), outputs: true }))).inputs.filter(isOwn);
 }
 
 /** Whether some inputs meet a condition that asks the cluster nothing, such as `ran`. */
 export function holdsFor(condition: SingleGoal, inputs: readonly ObservedInput[]): boolean {
   const [kind, spec] = kindOf(condition);
-  return kind.holds(spec, { answers: [], inputs, typedAnswer: undefined, matcher: new Matcher() });
+  return kind.holds(spec, { answers: [], inputs, events: [], typedAnswer: undefined, matcher: new Matcher() });
 }
 
 /** Checks the goals of a checklist at one moment: at the playhead, or `after` some inputs in a copy, which is then also diagnosed. */

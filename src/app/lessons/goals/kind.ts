@@ -9,6 +9,8 @@ export interface Evidence {
   readonly answers: readonly Answer[];
   /** The student's inputs during this task. */
   readonly inputs: readonly ObservedInput[];
+  /** The task's events that have happened. */
+  readonly events: readonly ObservedInput[];
   /** The text in the answer box. */
   readonly typedAnswer: string | undefined;
   readonly matcher: Matcher;
@@ -22,6 +24,8 @@ export interface GoalKind<Spec> {
   /** Its queries run the simulator, so a checklist asks them only when the item's other conditions hold. */
   readonly isSlow?: true;
   holds(spec: Spec, evidence: Evidence): boolean;
+  /** Whether something has happened after which the condition can never hold. */
+  isLost?(spec: Spec, evidence: Evidence): boolean;
   /** Describes the state that the condition found, whether or not it holds. */
   finding?(spec: Spec, evidence: Evidence): Observation;
 }

@@ -2,6 +2,7 @@ import type { KindName, SpecOf } from '../format/condition-schemas.ts';
 import { answer } from './answer.ts';
 import { output, ran } from './commands.ts';
 import { connects } from './connects.ts';
+import { events } from './events.ts';
 import { exec } from './exec.ts';
 import { fault } from './fault.ts';
 import type { GoalKind } from './kind.ts';
@@ -34,4 +35,5 @@ export const GOAL_KINDS: { readonly [Name in KindName]: GoalKind<SpecOf<Name>> }
   trials,
   project,
   seat,
+  events,
 };

@@ -62,6 +62,8 @@ export interface Observation {
     | 'noAnswer'
     | 'otherAnswer'
     | 'noFault'
+    | 'eventsAhead'
+    | 'failedLate'
     | 'noSeat'
     | 'inSeat'
     | 'leftSeat'

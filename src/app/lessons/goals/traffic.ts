@@ -27,11 +27,12 @@ function failuresFrom(firstSecond: number, { seconds }: Visitors): number {
 }
 
 /** The history has whole seconds and forgets old ones, so the time of the last failure decides whether there was any. */
-function failuresInTask(visitors: Visitors, { inputs: [first] }: Evidence): number {
+function failuresInTask({ after = 0 }: Spec, visitors: Visitors, { events, inputs }: Evidence): number {
+  const startUs = ((events[0] ?? inputs[0])?.atUs ?? Infinity) + after * US_PER_SECOND;
   const lastFailureUs = visitors.recent?.lastFailureUs ?? -Infinity;
-  if (!first || lastFailureUs <= first.atUs) return 0;
+  if (lastFailureUs <= startUs) return 0;
 
-  return Math.max(1, failuresFrom(Math.floor(first.atUs / US_PER_SECOND), visitors));
+  return Math.round(Math.max(1, failuresFrom(Math.floor(startUs / US_PER_SECOND), visitors)));
 }
 
 function judgePages({ lacks, ...match }: NonNullable<Spec['page']>, groups: readonly AlikeVisits[], matcher: Matcher): Verdict {
@@ -53,11 +54,9 @@ function judgePages({ lacks, ...match }: NonNullable<Spec['page']>, groups: read
 
 function judgeFailures(spec: Spec, visitors: Visitors, nowUs: number, evidence: Evidence): Verdict {
   if (spec.since) {
-    const failed = Math.round(failuresInTask(visitors, evidence));
-    return {
-      holds: isWithin(failed, spec.failed),
-      finding: { code: failed > 0 ? 'failedInTask' : 'noneFailedInTask', params: { failed } },
-    };
+    const failed = failuresInTask(spec, visitors, evidence);
+    const code = spec.after ? 'failedLate' : failed > 0 ? 'failedInTask' : 'noneFailedInTask';
+    return { holds: isWithin(failed, spec.failed), finding: { code, params: { failed, seconds: spec.after ?? 0 } } };
   }
 
   const failed = failuresFrom(nowUs / US_PER_SECOND - spec.seconds, visitors);
@@ -65,11 +64,15 @@ function judgeFailures(spec: Spec, visitors: Visitors, nowUs: number, evidence: 
   return { holds: isWithin(failed, spec.failed), finding: { code: 'visitors', params } };
 }
 
-function judge(spec: Spec, evidence: Evidence): Verdict {
-  const { service, ingress, namespace, page } = spec;
-  const [answer] = evidence.answers;
+function visitorsOf({ service, ingress, namespace }: Spec, { answers: [answer] }: Evidence): Visitors | undefined {
   const key = service === undefined ? `ingresses.networking.k8s.io/${namespace}/${ingress}` : `services/${namespace}/${service}`;
-  const visitors = answer?.type === 'traffic' ? answer.visitors.find(({ target }) => target === key) : undefined;
+  return answer?.type === 'traffic' ? answer.visitors.find(({ target }) => target === key) : undefined;
+}
+
+function judge(spec: Spec, evidence: Evidence): Verdict {
+  const { service, ingress, page } = spec;
+  const [answer] = evidence.answers;
+  const visitors = visitorsOf(spec, evidence);
   const absent: Observation = { code: 'noVisitors', params: { name: service ?? ingress ?? '' } };
   if (answer?.type !== 'traffic' || !visitors) return { holds: false, finding: absent };
 
@@ -87,5 +90,9 @@ function judge(spec: Spec, evidence: Evidence): Verdict {
 export const traffic = defineGoal<Spec>({
   queries: ({ page, since }) => [{ type: 'traffic', withRecent: page !== undefined || since !== undefined }],
   holds: (spec, evidence) => judge(spec, evidence).holds,
+  isLost(spec, evidence) {
+    const visitors = spec.since && visitorsOf(spec, evidence);
+    return visitors !== undefined && failuresInTask(spec, visitors, evidence) > (spec.failed?.max ?? Infinity);
+  },
   finding: (spec, evidence) => judge(spec, evidence).finding,
 });

@@ -3,6 +3,7 @@ import { VERSION_NUMBER, behaviorOf, isVersionOption } from '#lib/base/compat/ve
 import type { SavedSession, UserInput, WorldConfig } from '#protocol/index.ts';
 import type { LessonProgress, Moment, TaskRecord } from '#app/state/clusters/cluster.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
+import { areEventsGenuine } from '../events/genuine.ts';
 import { contextOf } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type ActionTask, type Lesson, inputOf } from '../lesson.ts';
@@ -52,6 +53,7 @@ const inputText = (input: UserInput | undefined): string => sortedJson(input && 
 function matches(lesson: Lesson, { config, inputs }: SavedSession): boolean {
   return (
     isLessonCluster(config, lesson.config) &&
+    areEventsGenuine(lesson, inputs) &&
     lesson.before.every(
       (act, index) => !inputs[index]?.disabled && inputText(inputs[index]?.input) === inputText(inputOf(act, lesson.files)),
     )

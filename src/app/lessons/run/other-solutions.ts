@@ -1,5 +1,6 @@
 // Tries a task's other right solutions and its near misses, each from the moment at which the task began.
 import type { SavedSession } from '#protocol/index.ts';
+import { withEvents } from '../events/events.ts';
 import { type TaskContext, rightAnswer } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type Lesson, filesBefore } from '../lesson.ts';
@@ -30,7 +31,7 @@ export async function tryOtherSolutions(
     }
     for (const [entry, { actions, fails }] of (task.nearMisses ?? []).entries()) {
       await returnTo(start, driver);
-      await performAll(actions, files, driver);
+      await performAll(withEvents(task, actions), files, driver);
       await settle(driver);
       await driver.update({ type: 'advance', us: GRACE_US, maxMessages: 300_000 });
       // A near miss cannot enter an answer, so the goal's answer counts as entered correctly.

@@ -2,10 +2,11 @@
 import type { StoryFrame, UserInput } from '#protocol/index.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
 import type { Verdict } from '#app/state/player.ts';
+import { eventActsOf } from '../events/events.ts';
 import { solutionInputs } from '../feedback/actions.ts';
 import { type TaskContext, contextOf, rightAnswer } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
-import type { ActionTask, Lesson, Task } from '../lesson.ts';
+import { type ActionTask, type Lesson, type Task, filesBefore, inputOf } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import { setUp } from './solve.ts';
@@ -64,9 +65,10 @@ async function playActionTask(
   const rules = new TaskPlayback(lesson, at, driver, context);
   const isEarly = (await checkTask(task, driver, context())).holds;
   const acts = (await rules.startsByItself()) ? [await playUntilStop(undefined, true, rules, driver)] : [];
-  const solution = solutionInputs(lesson, at);
+  const events = eventActsOf(task).map((act) => inputOf(act, filesBefore(lesson, at)));
+  const solution = task.tryAgain === 'changes' ? [...solutionInputs(lesson, at), ...events] : [...events, ...solutionInputs(lesson, at)];
   for (const [index, given] of solution.entries()) {
-    const input = await asTyped(given, driver);
+    const input = given.event ? given : await asTyped(given, driver);
     await driver.update({ type: 'input', input });
     rules.forget(input);
     acts.push(await playUntilStop(input, index === solution.length - 1, rules, driver));

@@ -3,6 +3,7 @@ import type { ObservedInput, SavedSession } from '#protocol/index.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
 import { anchor, locate, locateRecords } from '#app/state/clusters/solved-moments.ts';
 import { WorldFailure } from '#app/state/worker-client.ts';
+import { withEvents } from '../events/events.ts';
 import { contextOf, observeInputs, rightAnswer } from '../goals/check.ts';
 import { type Act, type Lesson, filesBefore } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
@@ -32,14 +33,15 @@ export async function trySolution({ lesson, at, session, records }: LessonWork, 
   const context = contextOf(lesson, locateRecords(records, session.inputs), at);
   let answer: string | undefined;
   const rules = new TaskPlayback(lesson, at, driver, () => ({ ...context, answer }));
+  const acts = withEvents(task, task.solution, session.inputs);
   try {
-    await performAll(task.solution, filesBefore(lesson, at), driver);
+    await performAll(acts, filesBefore(lesson, at), driver);
   } catch (error) {
     // A fault is refused if its node or pod is gone.
     if (error instanceof WorldFailure) return undefined;
     throw error;
   }
-  if (task.solution.length > 0 || (await rules.startsByItself())) await playUntilStop(undefined, true, rules, driver);
+  if (acts.length > 0 || (await rules.startsByItself())) await playUntilStop(undefined, true, rules, driver);
   answer = await rightAnswer(task.goal, driver);
   await rules.check(false);
   return rules.solvedAt && { answer, solvedAt: anchor(rules.solvedAt, (await driver.save()).inputs) };

@@ -1,6 +1,7 @@
 // Carries out a task's solution, and waits for its goal.
 import type { FileText } from '#protocol/index.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
+import { withEvents } from '../events/events.ts';
 import { type TaskContext, rightAnswer } from '../goals/check.ts';
 import { checkTask, holdsAtRest } from '../goals/checklist.ts';
 import { type Act, type ActionTask, filesAfter, inputOf } from '../lesson.ts';
@@ -29,7 +30,7 @@ export async function solveTask(
   context: TaskContext,
   driver: ClusterDriver,
 ): Promise<TaskRecord | undefined> {
-  await performAll(task.solution, files, driver);
+  await performAll(withEvents(task, task.solution), files, driver);
   for (let step = 0, messages = 0; step < STEPS_MAX && messages < MESSAGES_MAX; step++) {
     const { beatCount, memoryPause } = await driver.update({ type: 'advance', us: STEP_US, maxMessages: MESSAGES_MAX });
     messages += memoryPause ? MESSAGES_MAX : beatCount;

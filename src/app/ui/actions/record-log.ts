@@ -25,7 +25,8 @@ export async function recordLogReading(command: string, signal: AbortSignal): Pr
 
   const conditions = conditionsOf([task.goal, ...(task.steps ?? []).map(({ goal }) => goal)]).flatMap((each) => each.ran ?? []);
   const countMet = (given: readonly ObservedInput[]): number =>
-    conditions.filter((spec) => ran.holds(spec, { answers: [], inputs: given, typedAnswer: undefined, matcher: new Matcher() })).length;
+    conditions.filter((spec) => ran.holds(spec, { answers: [], inputs: given, events: [], typedAnswer: undefined, matcher: new Matcher() }))
+      .length;
   const input: UserInput = { ...line, type: 'kubectl', looks: true };
   if (signal.aborted || countMet([...inputs, { index: 0, input, output, position, atUs, unixUs: 0 }]) === countMet(inputs)) return;
 

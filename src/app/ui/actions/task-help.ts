@@ -1,6 +1,7 @@
 // The two ways on for a student who is stuck: "Restart this task" and "Do it for me".
 import i18next from 'i18next';
 import { backgroundCluster } from '#app/lessons/background.ts';
+import { withEvents } from '#app/lessons/events/events.ts';
 import { rightAnswer } from '#app/lessons/goals/check.ts';
 import { hasCondition } from '#app/lessons/goals/goal.ts';
 import { type ActionTask, type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '#app/lessons/lesson.ts';
@@ -18,6 +19,7 @@ import { noteTaskRestart } from '#app/state/world.ts';
 import { notify } from '../kit/notices.ts';
 import { discardFile, fileNamed, flushEdits } from './files/files.ts';
 import { showInEditor } from './start-lesson.ts';
+import { rewindTry } from './task-events.ts';
 
 /** Pauses, and examines the student's work in a second worker. Returns undefined if they have moved on meanwhile. */
 async function inCopy<Result>(examine: (work: LessonWork, driver: ClusterDriver) => Promise<Result>): Promise<Result | undefined> {
@@ -41,6 +43,8 @@ export async function isTaskLost(signal: AbortSignal): Promise<boolean> {
   const { lesson, at } = useLesson.getState();
   const task = lesson?.tasks[at];
   const session = await world.save();
+  // Try again is the way on where a task has it.
+  if (task?.kind === 'deed' && task.tryAgain) return false;
   // A teacher may have left out the solution.
   if (!lesson || task?.kind !== 'deed' || (!lesson.builtIn && task.solution.length === 0) || signal.aborted) return false;
 
@@ -56,7 +60,7 @@ export async function isTaskLost(signal: AbortSignal): Promise<boolean> {
 /** Returns the lesson's files as the student last used them before the task. */
 function filesAt({ lesson, at, session }: LessonWork): readonly FileText[] {
   const used = session.inputs.flatMap(({ input }, index) => {
-    const isOwn = index >= lesson.before.length && !session.failed?.includes(index);
+    const isOwn = index >= lesson.before.length && !input.event && !session.failed?.includes(index);
     return isOwn && input.type === 'kubectl' ? input.files : [];
   });
   return filesBefore(lesson, at).map((file) => used.findLast(({ name }) => name === file.name) ?? file);
@@ -118,7 +122,7 @@ function hasStrayed(lesson: Lesson, at: number): boolean {
     .slice(0, at)
     .flatMap((task, index) => (task.kind === 'deed' ? task.solution.map((act) => inputOf(act, filesBefore(lesson, index))) : []));
   const given = useWorld.getState().model.inputs.slice(lesson.before.length);
-  const changes = given.map(({ input }) => input).filter((input) => !isQuiet(input));
+  const changes = given.map(({ input }) => input).filter((input) => !isQuiet(input) && !input.event);
   return JSON.stringify(changes) !== JSON.stringify(expected);
 }
 
@@ -132,7 +136,10 @@ async function makeSolvable(): Promise<boolean> {
   return start === 'solvable' || (start !== undefined && openStart(start));
 }
 
-async function performSolution(lesson: Lesson, at: number, { solution, goal }: ActionTask): Promise<void> {
+async function performSolution(lesson: Lesson, at: number, task: ActionTask): Promise<void> {
+  const { goal } = task;
+  // Events that follow the solution are left to playback, so that the student sees them.
+  const solution = task.tryAgain === 'changes' ? task.solution : withEvents(task, task.solution, useWorld.getState().model.inputs);
   const hasOwnWork = hasStrayed(lesson, at);
   // With the student's own work, a part of the solution may be enough. The rest would count as their actions in the next task.
   const isOver = (): boolean => useLesson.getState().at !== at || (hasOwnWork && useLesson.getState().solved);
@@ -171,6 +178,7 @@ export async function showSolution(): Promise<void> {
   const { position, endPosition } = useWorld.getState().model;
   // An input at an earlier moment would discard everything after it.
   if (position < endPosition) await world.seek({ position: endPosition });
+  if (task.tryAgain) await rewindTry();
   if (!hasStrayed(lesson, at) || (await makeSolvable())) await performSolution(lesson, at, task);
 }
 

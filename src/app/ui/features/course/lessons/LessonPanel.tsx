@@ -23,6 +23,7 @@ import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { useWorld } from '#app/state/store.ts';
 import { LessonAim } from './LessonAim.tsx';
 import { LessonHeader } from './LessonHeader.tsx';
+import { TaskEvents, useTaskEvents } from './TaskEvents.tsx';
 import { useTaskFolding } from './useTaskFolding.ts';
 import { Words } from './Words.tsx';
 import { MainButton } from './main-button/MainButton.tsx';
@@ -74,6 +75,7 @@ function CurrentTask({ task }: { readonly task: Task }): React.JSX.Element {
   return (
     <>
       <TaskText task={task} isSolved={solved} />
+      {task.kind === 'deed' && task.events && !solved && <TaskEvents task={task} />}
       {task.kind === 'deed' && task.checklist && <Checklist checklist={task.checklist} />}
       {task.kind === 'deed' && task.steps && !solved && <Steps steps={task.steps} />}
       {solved ? <Learned task={task} chosen={chosen} /> : <TaskControls task={task} />}
@@ -101,6 +103,7 @@ export function LessonScene(): null {
   useTaskTab(lesson, task);
   useFileAction();
   useTaskFolding();
+  useTaskEvents();
   useEffect(() => {
     if (!lesson) return;
     // A drill has no files, so the work is done in the terminal.

@@ -9,10 +9,12 @@ import { storedIds } from '#app/lessons/stored-progress.ts';
 import { splitVariantId } from '#app/lessons/variant.ts';
 import { useWorld } from '#app/state/store.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
+import { tryAgain } from '#app/ui/actions/task-events.ts';
 import { restartTask, showSolution } from '#app/ui/actions/task-help.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { FeedbackText, LookReminder, UnappliedNote, useIsLost } from './Feedback.tsx';
 import styles from './Lessons.module.css';
+import { useIsRetryNext } from './main-button/useTryButton.ts';
 import { Words } from './Words.tsx';
 import { InTaskBar } from '#app/ui/diagram/InTaskBar.tsx';
 
@@ -44,6 +46,7 @@ export function TaskHelp({ task, mainButton }: { readonly task: Task; readonly m
   // After a reload, the task is shown while the cluster is still being replayed.
   const isReady = useWorld((state) => state.status === 'ready');
   const isLost = useIsLost();
+  const isRetryNext = useIsRetryNext(task);
   const hintLabel = useLesson(doesHintCostTick) ? 'hintForTick' : 'hint';
   const hasHint = hinted ? hasMoreHints : task.hints.length > 0;
   const hasSolution =
@@ -64,11 +67,12 @@ export function TaskHelp({ task, mainButton }: { readonly task: Task; readonly m
         <InTaskBar slot="help">
           {hasHint && button('lesson-hint', t(hinted ? 'anotherHint' : hintLabel), askHint)}
           {canSolve && button('lesson-show', t('show'), showSolution)}
+          {feedback?.isTryLost && !isRetryNext && button('lesson-try-again', t('main.tryAgain'), tryAgain)}
           {isLost && button('lesson-missed-restart', t('restart.label'), restartTask)}
         </InTaskBar>
         {task.kind === 'deed' && <UnappliedNote task={task} />}
       </div>
-      {isBusy && <p className={styles['aside']}>{t('restart.working')}</p>}
+      {isBusy && <p className={styles['aside']}>{t(task.kind === 'deed' && task.tryAgain ? 'restart.rewinding' : 'restart.working')}</p>}
     </>
   );
 }

@@ -21,6 +21,7 @@ import { playbackOf } from '../playback-state.ts';
 import { actionButton, lookButton, openFileButton } from './buttons.ts';
 import { MainButton } from './MainButton.tsx';
 import { useTaskWork } from './useTaskWork.ts';
+import { useTryButton } from './useTryButton.ts';
 
 interface TaskButtonProps {
   readonly lesson: Lesson;
@@ -56,6 +57,8 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const work = useTaskWork(lesson, task);
   const edited = useEditedAction(actions, lesson);
   const playback = useWorld(playbackOf);
+  const tryButton = useTryButton(task);
+  const isWatching = useWorld(({ playing, model }) => playing && model.inputs.at(-1)?.input.event !== undefined);
   const hasMissed = useLesson(({ feedback }) => feedback?.state === 'missed');
   const needsTime = useLesson(({ feedback }) => feedback?.state === 'waiting');
   const undoCount = useLesson(({ feedback: { because } = {} }) => (because && 'undoCount' in because ? because.undoCount : 0));
@@ -82,9 +85,14 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   // Text that the student has just written goes first, unless the task needs something else before it.
   if (answer?.isDue) return answer;
   if (submitLine && tool === 'terminal') return { label: t('main.submit'), testId: 'lesson-submit', run: submitLine };
+  // An edit that is applied before Try again would be taken back at once.
+  if (tryButton && task.kind === 'deed' && task.tryAgain === 'files') return tryButton;
   // The verdict has found that repeating the action would fail.
   if (undoCount > 0) return { label: t('main.undo'), testId: 'lesson-undo', run: () => void undoChanges(undoCount) };
   if (edited && !(next?.act && actions.indexOf(next) < actions.indexOf(edited))) return buttonFor(edited);
+
+  if (isWatching) return pause;
+  if (tryButton && playback !== 'paused') return tryButton;
 
   // The next action need not wait for a command that only reads.
   if (task.kind === 'deed' && (!next || work.inputs.some((input) => !isQuiet(input)))) {

@@ -20,7 +20,9 @@ export function useTaskWork(lesson: Lesson, task: Task): TaskWork {
   return useMemo(() => {
     const { setupInputs, fromPosition } = currentContext(lesson);
     const failed = new Set(outputs.filter(({ exitCode }) => exitCode).map(({ inputIndex }) => inputIndex));
-    const own = [...inputs.entries()].filter(([index, { position }]) => index >= setupInputs && position >= fromPosition);
+    const own = [...inputs.entries()].filter(
+      ([index, { input, position }]) => index >= setupInputs && position >= fromPosition && !input.event,
+    );
     const recorded = own.flatMap(([index, { input }]) =>
       input.type === 'kubectl' ? { text: formatCommand(input), hasFailed: failed.has(index) } : [],
     );

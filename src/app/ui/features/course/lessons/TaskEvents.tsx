@@ -1,0 +1,43 @@
+// Lets a task's events happen, and lists those that have.
+import { useEffect } from 'react';
+import { givenEvents } from '#app/lessons/events/events.ts';
+import type { ActionTask } from '#app/lessons/lesson.ts';
+import { useLesson } from '#app/lessons/state.ts';
+import { useClock } from '#app/state/clock.ts';
+import { useWorld } from '#app/state/store.ts';
+import { reportFailure } from '#app/ui/actions/files/actions.ts';
+import { giveNextEvent, nextEvent } from '#app/ui/actions/task-events.ts';
+import styles from './TaskEvents.module.css';
+import { Words } from './Words.tsx';
+
+/** The student sees the calm picture, or the last event's outcome, for this long. */
+const EVENT_DELAY_MS = 1_500;
+
+/** Gives the next event whenever playback has come to rest by itself, at the newest moment. */
+export function useTaskEvents(): void {
+  const state = useLesson();
+  const isMoving = useClock(({ isRunning }) => isRunning);
+  const due = useWorld((worldState) => {
+    const { playing, busy, held, model } = worldState;
+    const isAtRest = !playing && !busy && !held && model.position >= model.endPosition;
+    return isAtRest && !isMoving && !state.isBusy ? nextEvent(state, worldState) : undefined;
+  });
+
+  useEffect(() => {
+    if (!due) return undefined;
+    const timer = setTimeout(() => void giveNextEvent().catch(reportFailure), EVENT_DELAY_MS);
+    return () => clearTimeout(timer);
+  }, [due]);
+}
+
+export function TaskEvents({ task }: { readonly task: ActionTask }): React.ReactNode {
+  const inputs = useWorld(({ model }) => model.inputs);
+  return givenEvents(task, inputs).map(
+    ({ says }, index) =>
+      says && (
+        <p key={index} className={styles['event']} data-tone="warn" data-testid="lesson-event">
+          <Words text={says} />
+        </p>
+      ),
+  );
+}
