@@ -1,6 +1,7 @@
 // The legs of a call: their words in typical situations, and on generated applications their agreement with the trace and their geometry.
 // PICTURE_SEEDS=1-100 runs more seeds.
 import { describe, expect, test } from 'vitest';
+import { passesOf } from '#app/scenes/cluster/call-passes.ts';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
 import { layOut } from '#app/scenes/cluster/layout.ts';
 import { type ClusterScene, type Room, clusterScene } from '#app/scenes/cluster/scene.ts';
@@ -107,6 +108,10 @@ describe('the words of a call', () => {
     expect(legTexts(cluster.call('kubectl exec client -- nslookup web'))).toEqual(['client > dns: web? 10.96.0.80']);
     expect(legTexts(cluster.call(`${WGET} each:8080`))).toEqual([`client > dns: each? ${ip}`, `client > web: ${ip}:8080`]);
     expect(legTexts(cluster.call(`${WGET} alias`))[0]).toBe('client > dns: alias? alias of example.com');
+
+    const carried = (line: string) => passesOf(cluster.call(line).placed.legs).map(({ carries }) => carries);
+    expect(carried(`${WGET} web`)).toEqual(['web?', '10.96.0.80', '10.96.0.80:80', ':8080']);
+    expect(carried(`${WGET} wbe`)).toEqual(['wbe?']);
 
     const unknown = cluster.call(`${WGET} wbe`);
     expect([legTexts(unknown), unknown.outcome]).toEqual([['client > dns: wbe?'], '✕ it has failed with dnsUnknown']);

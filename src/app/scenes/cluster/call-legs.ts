@@ -20,6 +20,10 @@ export interface CallLeg {
   /** The NetworkPolicy verdict on the call, unless the outcome already states it. */
   readonly policy?: { readonly text: string; readonly tone: 'good' | 'warn' | 'bad' } | undefined;
   readonly isTunnel?: boolean;
+  /** The name, address or port that travels along it. */
+  readonly carries?: string | undefined;
+  /** Set on the way to DNS: the completed name, if that is to be seen, and the answer that comes back. */
+  readonly lookup?: { readonly fullName: string | undefined; readonly answer: string | undefined };
 }
 
 export interface Call {
@@ -76,6 +80,18 @@ function fullNameText({ host, fullName }: NameLookup, isAll: boolean, t: Cluster
   return isAll && fullName.startsWith(`${host}.`) ? t('call.completed', { host, domain: fullName.slice(host.length + 1) }) : fullName;
 }
 
+function lookupContent({ host, fullName, addresses, aliasOf }: NameLookup, hasFullName: boolean): Pick<CallLeg, 'carries' | 'lookup'> {
+  const listed = addresses.length > LISTED_ADDRESSES_MAX ? [...addresses.slice(0, LISTED_ADDRESSES_MAX), '…'] : addresses;
+  const answer = aliasOf ?? (listed.join(' ') || undefined);
+  return { carries: `${host}?`, lookup: { fullName: hasFullName ? `${fullName}?` : undefined, answer } };
+}
+
+/** A call goes to the address that was asked for, and from a Service on to the pod's port. */
+function carriedBetween(from: Stop, { arrival = {} }: Stop): string | undefined {
+  if (from.type === 'service') return arrival.port === undefined ? undefined : `:${arrival.port}`;
+  return arrival.asked ?? arrival.address;
+}
+
 function choiceWords({ among = 1, port }: Arrival, t: ClusterText): readonly string[] {
   const choice = t('call.choice', { count: among });
   if (port === undefined) return [];
@@ -127,7 +143,13 @@ function routeLegs(stops: readonly Stop[], { layers }: ClusterScene, words: Call
   const pieces = stops.slice(1).map((to, index) => {
     const from = stops[index] ?? to;
     const { arrival = {} } = to;
-    const leg = { from: from.id, to: to.id, words: legWords(from, to, words.t), policy: policyOf(arrival, words) };
+    const leg = {
+      from: from.id,
+      to: to.id,
+      words: legWords(from, to, words.t),
+      policy: policyOf(arrival, words),
+      carries: carriedBetween(from, to),
+    };
 
     const isThroughPodNetwork = layers.has('pod-network') && index === 0 && from.type === 'pod';
     return isThroughPodNetwork && arrival.transit ? transitLegs(leg, arrival.transit, words.t) : { legs: [leg], bridges: [] };
@@ -144,8 +166,8 @@ function lookupLegs(
 ): readonly (CallLeg | undefined)[] {
   const { lookup, failure, route, isOutdated } = request;
   const hasFailed = LOOKUP_FAILURES.has(failure?.code ?? '');
-  const legFrom = (stop: Stop | undefined, words: readonly string[]): CallLeg | undefined =>
-    stop?.type === 'pod' ? { from: stop.id, to: DNS, words } : undefined;
+  const legFrom = (stop: Stop | undefined, words: readonly string[], content?: Partial<CallLeg>): CallLeg | undefined =>
+    stop?.type === 'pod' ? { from: stop.id, to: DNS, words, ...content } : undefined;
 
   // Of an earlier request, the lookup is drawn only if nothing followed it.
   const isAll = route.length === 1;
@@ -153,7 +175,7 @@ function lookupLegs(
   const isLaterShown = hasFailed && !isAll && showsCauses;
   const fullName = lookup && layers.has('namespaces') ? fullNameText(lookup, isAll && !failure, t) : undefined;
   return [
-    isOwnShown ? legFrom(stops[0], lookupWords(lookup, fullName, t)) : undefined,
+    isOwnShown ? legFrom(stops[0], lookupWords(lookup, fullName, t), lookupContent(lookup, fullName !== undefined)) : undefined,
     isLaterShown ? legFrom(stops.at(-1), [`${failure?.params['host']}?`]) : undefined,
   ];
 }

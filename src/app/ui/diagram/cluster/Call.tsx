@@ -2,6 +2,8 @@
 import type { ReactNode } from 'react';
 import type { CallLayout, PlacedLeg } from '#app/scenes/cluster/call-layout.ts';
 import type { Call as SceneCall } from '#app/scenes/cluster/call-legs.ts';
+import { type CallPass, passesOf } from '#app/scenes/cluster/call-passes.ts';
+import { wayWithin } from '#app/scenes/cluster/cause/tokens.ts';
 import { DNS } from '#app/scenes/cluster/entrances.ts';
 import { type Line, lineLength, pathText, splitLine } from '#app/scenes/cluster/lines.ts';
 import { type Span, shareOf } from '#app/scenes/motion/motion.ts';
@@ -54,9 +56,9 @@ function LegLabels({ placed: { leg, label, policy }, number }: { readonly placed
   );
 }
 
-/** Leaves out what is known only at a leg's end, and a number that has no line yet. */
+/** Leaves out what is known only at a leg's end, what the token carries, and a number that has no line yet. */
 function whileUnderWay(placed: PlacedLeg): PlacedLeg {
-  const hasLabel = placed.leg.to !== DNS && placed.label?.text !== '';
+  const hasLabel = placed.leg.to !== DNS && placed.leg.carries === undefined && placed.label?.text !== '';
   return { ...placed, label: hasLabel ? placed.label : undefined, policy: undefined };
 }
 
@@ -85,14 +87,40 @@ function useCallColour({ request: { route } }: SceneCall): number | undefined {
   return workload === undefined ? undefined : identityOf(workload);
 }
 
-/** The legs share a call's travel equally. Returns the number of legs behind its token, and the span of the leg that the token is on. */
-function useLegUnderWay(count: number): { readonly passed: number; readonly span: Span | undefined } {
+interface PassUnderWay {
+  readonly pass: CallPass;
+  readonly span: Span;
+}
+
+/** The passes share a call's travel equally. Returns undefined once the call has arrived. */
+function usePassUnderWay(legs: readonly PlacedLeg[]): PassUnderWay | undefined {
+  const passes = passesOf(legs);
+  const count = passes.length;
   const { travel } = useDrawing();
   const { startMs = 0, endMs = 0 } = travel ?? {};
   const passed = useClock(({ timeMs = 0 }) => (travel ? Math.min(count - 1, Math.floor(shareOf(timeMs, startMs, endMs) * count)) : count));
 
-  const legMs = (endMs - startMs) / count;
-  return { passed, span: travel && { startMs: startMs + passed * legMs, endMs: startMs + (passed + 1) * legMs } };
+  const pass = passes[passed];
+  const passMs = (endMs - startMs) / count;
+  return pass && { pass, span: { startMs: startMs + passed * passMs, endMs: startMs + (passed + 1) * passMs } };
+}
+
+/** The span of a trail that is whole at any time. */
+const PAST: Span = { startMs: -1, endMs: -1 };
+
+function PassTrail({ pass: { line, behind, isAnswer }, span }: PassUnderWay): React.JSX.Element {
+  return (
+    <>
+      {behind.length > 0 && <Trail path={pathText(behind)} span={PAST} isCable={false} />}
+      {!isAnswer && <Trail path={pathText(line)} span={span} isCable={false} />}
+    </>
+  );
+}
+
+function PassToken({ pass: { line, carries }, span }: PassUnderWay): ReactNode {
+  const { bounds } = useDrawing().layout;
+  const look = { kind: carries === undefined ? 'request' : 'value', text: carries } as const;
+  return line.length > 0 && <Token {...look} path={pathText(wayWithin(bounds, look, line))} span={span} />;
 }
 
 function Outcome({
@@ -122,12 +150,12 @@ function Outcome({
 }
 
 export function Call({ call, placed: { legs, bridges, outcome } }: DrawnCall): React.JSX.Element {
-  const { passed, span } = useLegUnderWay(legs.length);
+  const underWay = usePassUnderWay(legs);
+  const passed = underWay?.pass.leg ?? legs.length;
   const { bounds } = useDrawing().layout;
   const identity = useCallColour(call);
   const { request } = call;
   const { result, isOutdated } = request;
-  const underWay = pathText(legs[passed]?.points ?? []);
   const tone = isOutdated ? 'soft' : RESULT_TONES[result];
   const legTone = identity === undefined ? 'soft' : 'identity';
 
@@ -156,7 +184,7 @@ export function Call({ call, placed: { legs, bridges, outcome } }: DrawnCall): R
           data-testid="cluster-request-path"
           aria-hidden
         >
-          {span && <Trail path={underWay} span={span} isCable={false} />}
+          {underWay && <PassTrail {...underWay} />}
           {legs.slice(0, passed).map((placed, index) => (
             <g key={index} data-from={placed.leg.from} data-to={placed.leg.to}>
               {placed.leg.isTunnel && <path className={styles['tunnel']} d={lineOf(placed)} />}
@@ -171,9 +199,9 @@ export function Call({ call, placed: { legs, bridges, outcome } }: DrawnCall): R
         {legs.slice(0, passed + 1).map((placed, index) => (
           <LegLabels key={index} placed={index < passed ? placed : whileUnderWay(placed)} number={index + 1} />
         ))}
-        {span && underWay !== '' && <Token kind="request" path={underWay} span={span} />}
-        {!span && sign && <RequestSign request={request} at={sign} />}
-        {!span && outcome && <Outcome request={request} outcome={outcome} />}
+        {underWay && <PassToken {...underWay} />}
+        {!underWay && sign && <RequestSign request={request} at={sign} />}
+        {!underWay && outcome && <Outcome request={request} outcome={outcome} />}
       </div>
     </div>
   );
