@@ -3,7 +3,9 @@ import { expect, test } from 'vitest';
 import { layOutMotion } from '#app/scenes/cluster/frames.ts';
 import { type Motion, frameAt } from '#app/scenes/motion/motion.ts';
 import { carriedWords } from '#app/scenes/visits/answers.ts';
+import { interleaved } from '#app/scenes/visits/plan.ts';
 import { TRIP_MS, turnOf } from '#app/scenes/visits/trips.ts';
+import type { ClusterVisit } from '#protocol/cluster.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { yamlOf } from '../diagnosis/student.ts';
 import { pod } from '../page-cluster.ts';
@@ -132,4 +134,10 @@ test('an open browser has a window, which keeps its page until it reloads', () =
 
   cluster.outcomeOf({ type: 'visit', url: 'http://172.18.0.2:30080/' });
   expect(logOf(cluster)).toMatchObject({ latest: { lines: ['today: 20'] }, marks: ['answered', 'answered'] });
+});
+
+test('the pods of the last second take turns, and each keeps its share', () => {
+  const visits = ['a', 'a', 'a', 'a', 'b', 'b'].map((key) => ({ route: [{ type: 'pod', key }] }) as unknown as ClusterVisit);
+
+  expect(interleaved(visits).map(({ route }) => route)).toMatchObject(['a', 'b', 'a', 'a', 'b', 'a'].map((key) => [{ key }]));
 });

@@ -1,6 +1,7 @@
 // Gives a motion the time to show what changes for the visitors: they come, a visit fails or is late, the outage ends, or the answer has other words.
 import type { ClusterTraffic } from '#protocol/cluster.ts';
 import { senderId } from '../cluster/entrances.ts';
+import { clamp } from '../diagram/curve.ts';
 import { type DraftCue, type DraftStep, lengthOf } from '../motion/motion.ts';
 import { type Pacing, lastingAtLeast, lengthOfStep } from '../motion/pacing.ts';
 import { TRIP_MS } from './trips.ts';
@@ -15,12 +16,20 @@ const isFailing = ({ visits }: ClusterTraffic): boolean => visits.some(({ failur
 const answersOf = ({ visits }: ClusterTraffic): readonly string[] =>
   visits.flatMap(({ failure, reply }) => (failure || !reply ? [] : reply.lines.join()));
 
+/** With fewer visits than this, the same one would be played again and again, and all would seem to go to one pod. */
+const SAMPLE_VISITS = 3;
+
+function hasBegun({ visits, log, rate }: ClusterTraffic): boolean {
+  const count = Math.max(visits.length, log?.marks.length ?? 0, Number(log?.latest !== undefined));
+  return count >= clamp(Math.floor(rate), 1, SAMPLE_VISITS);
+}
+
 type News = 'arrival' | 'failure' | 'recovery' | 'late' | 'words';
 
 /** Returns what is new for one sender. Each kind of news is held for once, until there is news of another kind. */
 function newsOf(before: ClusterTraffic | undefined, after: ClusterTraffic): News | undefined {
-  if (after.visits.length === 0) return undefined;
-  if (!before || (before.visits.length === 0 && !before.log?.latest)) return 'arrival';
+  if (after.visits.length === 0 || !hasBegun(after)) return undefined;
+  if (!before || !hasBegun(before)) return 'arrival';
 
   const lastKnown = Math.max(0, ...before.visits.map(({ number }) => number));
   if (failuresOf(after).some((number) => number > lastKnown)) return isFailing(before) ? undefined : 'failure';

@@ -38,10 +38,24 @@ function notableSince(last: number, { visits }: ClusterTraffic): readonly Cluste
   return isOngoing ? notable.slice(-1) : notable;
 }
 
+/**
+ * Orders visits so that their destinations take turns. Each keeps its share, which a few trips in the true order would misrepresent.
+ *
+ * Example: visits to the pods `a a a a b b` are played as `a b a a b a`.
+ */
+export function interleaved(visits: readonly ClusterVisit[]): readonly ClusterVisit[] {
+  const destinations = visits.map(({ route }) => route.findLast((stop) => 'key' in stop)?.key);
+  const placed = visits.map((visit, index) => {
+    const alike = destinations.flatMap((destination, at) => (destination === destinations[index] ? at : []));
+    return { visit, place: (alike.indexOf(index) + 0.5) / alike.length };
+  });
+  return placed.sort((a, b) => a.place - b.place).map(({ visit }) => visit);
+}
+
 /** Returns the trip of a slot in which the last second repeats. */
 export function repeatedTrip(slot: number, traffic: ClusterTraffic, sources: number): Trip | undefined {
   const current = traffic.visits.filter(({ isCurrent }) => isCurrent);
-  const visit = repeatedIn(slot, current, strideOf(traffic.rate, sources));
+  const visit = repeatedIn(slot, interleaved(current), strideOf(traffic.rate, sources));
   return visit && { slot, visit, traffic };
 }
 
