@@ -42,9 +42,16 @@ function isActive(container: ContainerPart, all: readonly ContainerPart[], activ
   return container.kind === 'container' && container.imageState !== 'absent';
 }
 
+/** The API server calls a pod ready until the kubelet has reported a container's end. Around a dead container, that would be a riddle. */
+function asOnNode(pod: PodSummary, parts: Parts | undefined): PodSummary {
+  const hasEnded = parts?.containers.some(({ kind, state }) => kind === 'container' && (state === 'exited' || state === 'waiting'));
+  return pod.phase === 'Running' && hasEnded ? { ...pod, phase: 'NotReady' } : pod;
+}
+
 /** Fills its parent, which must have a size. */
 export function PodParts(props: PodPartsProps): React.JSX.Element {
-  const { pod, parts, active, isDown, isComplete = false, namesSandbox = true, showsFiles = false, children } = props;
+  const { parts, active, isDown, isComplete = false, namesSandbox = true, showsFiles = false, children } = props;
+  const pod = isDown ? props.pod : asOnNode(props.pod, parts);
   const { t } = useTranslation('stage');
   const status = pod.status === 'Running' ? t(pod.phase === 'Running' ? 'pod.ready' : 'pod.notReady') : pod.status;
   const version = useWorld(({ model }) => versionOf(pod, model.objects));
