@@ -223,14 +223,16 @@ export interface ClusterPodDetails {
   readonly isolation?: { readonly policies: readonly string[]; readonly isOpen: boolean };
 }
 
-export type ClusterPolicy = { readonly key: string; readonly namespace: string; readonly name: string } & (
-  | { readonly kind: 'NetworkPolicy'; readonly hasRules: boolean }
-  | {
-      readonly kind: 'ResourceQuota';
-      /** `share` is the used part of the limit, such as 0.25 for `500m` of `2`. */
-      readonly limits: readonly { readonly resource: string; readonly used: string; readonly limit: string; readonly share: number }[];
-    }
-);
+export type ClusterPolicy = { readonly key: string; readonly namespace: string; readonly name: string } &
+  /** `selector` is '' if it selects every pod. */
+  (
+    | { readonly kind: 'NetworkPolicy'; readonly selector: string; readonly hasRules: boolean }
+    | {
+        readonly kind: 'ResourceQuota';
+        /** `share` is the used part of the limit, such as 0.25 for `500m` of `2`. */
+        readonly limits: readonly { readonly resource: string; readonly used: string; readonly limit: string; readonly share: number }[];
+      }
+  );
 
 /** A pod that the current action has removed. One that is still terminating, or was evicted, also has a summary with the same uid. */
 export interface Ghost {

@@ -39,7 +39,7 @@ test('pods that overlap in time are created, placed and started together', () =>
     'client apiServer controllers',
     'controllers apiServer scheduler',
     'scheduler',
-    'scheduler apiServer kubelet',
+    'scheduler apiServer kubelet pod',
     'kubelet pod',
     'kubelet pod',
   ]);

@@ -144,7 +144,7 @@ stops:
     do:
       - &fromGuest
         run: kubectl exec guest -- wget -qO- -T 3 api
-    view: &cluster { name: cluster, layers: [labels], without: [lanes, addresses] }
+    view: &cluster { name: cluster, layers: [labels, policies], without: [lanes, addresses] }
     subject: [pods/default/guest]
     play: [stream]
     says:

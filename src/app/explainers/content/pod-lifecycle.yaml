@@ -59,7 +59,7 @@ stops:
     do:
       - apply: always.yaml
     until: network
-    play: [sandbox, network]
+    play: [schedule, bind, sandbox, network]
     view: { name: cluster, layers: [inside], without: [lanes] }
     subject: [podPhase]
     says:

@@ -5,7 +5,8 @@ import { boundsOf } from './boxes.ts';
 import { type Footprint, mergeFootprints } from './footprint.ts';
 import { type ClusterLayout, layOut } from './layout.ts';
 import { footprintOf } from './measure.ts';
-import { type ClusterScene, NO_ANSWER, type Room, type SceneOptions, clusterScene } from './scene.ts';
+import { type ClusterScene, type DiskNodes, NO_ANSWER, type Room, type SceneOptions, clusterScene } from './scene.ts';
+import { nodeOfDisk } from './shelf-layout.ts';
 
 export interface LaidOutScene {
   readonly scene: ClusterScene;
@@ -18,6 +19,7 @@ export interface LaidOutMotion {
   readonly bounds: Box;
   readonly shared: Footprint;
   readonly room: Room;
+  readonly diskNodes: DiskNodes;
 }
 
 export function layOutMotion({ start, cues }: Motion, options: SceneOptions): LaidOutMotion {
@@ -25,9 +27,11 @@ export function layOutMotion({ start, cues }: Motion, options: SceneOptions): La
 
   // Each scene passes its slots on to the next, whichever way the motion is then played.
   let { slots } = options;
-  const alone = snapshots.map(({ model, cluster = NO_ANSWER }) => {
-    const scene = clusterScene(model, cluster, { ...options, slots });
+  let diskNodes: DiskNodes = new Map();
+  const alone = snapshots.map(({ model, cluster = NO_ANSWER }): ClusterScene => {
+    const scene = { ...clusterScene(model, cluster, { ...options, slots }), diskNodes };
     ({ slots } = scene);
+    diskNodes = new Map(cluster.disks.map((disk) => [disk.key, nodeOfDisk(disk, scene)]));
     return scene;
   });
 
@@ -42,12 +46,18 @@ export function layOutMotion({ start, cues }: Motion, options: SceneOptions): La
   });
   const bounds = boundsOf(laidOut.map(({ layout }) => layout.bounds));
   const framed = laidOut.map(({ scene, layout }) => ({ scene, layout: { ...layout, bounds } }));
-  return { scenes: new Map(framed.map((each, index) => [snapshots[index] as Snapshot, each])), bounds, shared, room: options.room };
+  return {
+    scenes: new Map(framed.map((each, index) => [snapshots[index] as Snapshot, each])),
+    bounds,
+    shared,
+    room: options.room,
+    diskNodes,
+  };
 }
 
 /** Lays out the resting picture in which a motion has ended. It keeps the motion's room and camera, so that nothing shifts at the end. */
-export function layOutAfter({ shared, bounds, room: before }: LaidOutMotion, own: ClusterScene, room: Room): LaidOutScene {
-  const scene = { ...own, shared: mergeFootprints([footprintOf(own), shared]) };
+export function layOutAfter({ shared, bounds, room: before, diskNodes }: LaidOutMotion, own: ClusterScene, room: Room): LaidOutScene {
+  const scene = { ...own, diskNodes, shared: mergeFootprints([footprintOf(own), shared]) };
   const layout = layOut(scene, room);
   const isSameRoom = room.width === before.width && room.height === before.height;
   const kept = isSameRoom ? { ...layout, bounds: boundsOf([bounds, layout.bounds]) } : layout;

@@ -47,6 +47,9 @@ export interface DrawnWorkload extends ClusterWorkload {
   readonly groups: readonly PlaceGroup[];
 }
 
+/** The node below which each disk lay in the scene before, by the disk's key. */
+export type DiskNodes = ReadonlyMap<string, string | undefined>;
+
 export interface ClusterScene
   extends
     Pick<ClusterAnswer, 'routers' | 'disks' | 'cause' | 'request' | 'traffic' | 'unknownNodes'>,
@@ -79,6 +82,7 @@ export interface ClusterScene
   readonly shelf: Shelf;
   /** The room that it shares with the other scenes of a motion, in place of its own. */
   readonly shared?: Footprint;
+  readonly diskNodes?: DiskNodes;
   /** The pods that exist, by `namespace/name`. */
   readonly pods: Model['pods'];
   /** The pods on each node that take resources, those of the system namespaces too. */

@@ -74,9 +74,13 @@ function partsOf(item: ShelfItem, box: Box): Omit<PlacedItem, 'item' | 'box'> {
   return { hasWordsBelow, shape: { ...box, width, height }, words: { ...box, x: box.x + width + 7, width: box.width - width - 7 } };
 }
 
-/** A disk lies below the first pod that uses it, or below the only machine that can reach it. */
-function machineOfDisk({ users, reach }: ClusterDisk, { pods }: ClusterScene, { machines, area }: MachineLayout): Box {
-  const node = pods.get(users[0]?.pod ?? '')?.node || reach?.[0];
+/** A disk lies below the first pod that uses it, or below the only machine that can reach it. Between two pods it stays where it was. */
+export function nodeOfDisk({ key, users, reach }: ClusterDisk, { pods, diskNodes }: ClusterScene): string | undefined {
+  return pods.get(users[0]?.pod ?? '')?.node || (diskNodes?.get(key) ?? reach?.[0]);
+}
+
+function machineOfDisk(disk: ClusterDisk, scene: ClusterScene, { machines, area }: MachineLayout): Box {
+  const node = nodeOfDisk(disk, scene);
   return machines.find(({ machine }) => machine.members.includes(node ?? ''))?.box ?? area;
 }
 

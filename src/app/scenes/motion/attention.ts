@@ -7,7 +7,7 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import { PARTS, type PartMark } from '../parts.ts';
 import type { Thing } from '../things.ts';
-import type { CueEvent } from './motion.ts';
+import type { CueEvent, Snapshot } from './motion.ts';
 import type { Pacing } from './pacing.ts';
 
 /**
@@ -20,6 +20,7 @@ export type Attention = 'point' | 'passing' | 'brief';
 export interface AttendedCue {
   readonly event: CueEvent;
   readonly frame: StoryFrame | undefined;
+  readonly after: Snapshot;
   /** It happens before the command that the step is about. */
   readonly isPreparation: boolean;
 }
@@ -41,7 +42,7 @@ const ALWAYS_POINT: ReadonlySet<Kind> = new Set(['copy', 'isolate', 'grant', 'su
 /** The story steps that are about the other events of the application, which may be played a little before or after those steps. */
 const STEPS_ABOUT_APPLICATION: Readonly<Partial<Record<Kind, readonly CaptionCode[]>>> = {
   select: ['endpoints'],
-  endpoint: ['endpoints', 'endpointRemoved', 'notReady', 'roundReplace'],
+  endpoint: ['endpoints', 'endpointRemoved', 'notReady'],
   provision: ['provisionDynamic'],
   mount: ['attach', 'multiAttach'],
   heartbeat: ['wait_nodeGrace'],
@@ -62,6 +63,7 @@ const REPLACING_DEEDS: ReadonlySet<ClusterCause['deed']['code']> = new Set(['rep
 const WORKLOAD_KEY = /^\w+\.(apps|batch)\//;
 
 const isWorkload = (thing: Thing): boolean => thing.type === 'object' && WORKLOAD_KEY.test(thing.key);
+const isPod = (thing: Thing): boolean => thing.type === 'object' && thing.key.startsWith('pods/');
 const causesOf = (event: CueEvent): readonly ClusterCause[] => (event.type === 'act' ? event.causes : []);
 const isReplacement = ({ deed }: ClusterCause): boolean => REPLACING_DEEDS.has(deed.code);
 const workloadIn = ({ target }: ClusterCause): string | undefined => ('workload' in target ? target.workload : undefined);
@@ -76,6 +78,10 @@ function isRoutine(cause: ClusterCause): boolean {
   const isOnTheWay = kind in STEPS_ABOUT || (kind === 'create' && !isReplacement(cause));
   return isOnTheWay && tone !== 'bad';
 }
+
+/** Whether an event only brings up a server that the user then calls. */
+const preparesCall = (cause: ClusterCause): boolean =>
+  isRoutine(cause) || cause.deed.code === 'findLabel' || cause.deed.code === 'gainEndpoint';
 
 /** Example: `pods/default/web-*` matches `pods/default/web-x7k2p`, and `deployments.apps/default/web` matches each pod of `web`. */
 function isOnObject(cause: ClusterCause, key: string): boolean {
@@ -102,6 +108,7 @@ interface Focus {
   readonly replaced: ReadonlySet<string | undefined>;
   /** The user has only looked at the cluster, so what goes on in it is the rest of an earlier action. */
   readonly isOnlyRead: boolean;
+  readonly hasVisits: boolean;
 }
 
 function focusOf(cues: readonly AttendedCue[], { dwellsOn = [], subject }: Pacing): Focus {
@@ -115,10 +122,12 @@ function focusOf(cues: readonly AttendedCue[], { dwellsOn = [], subject }: Pacin
     things: subject?.things ?? [],
     replaced: new Set(events.flatMap(causesOf).filter(isReplacement).map(workloadIn)),
     isOnlyRead: deeds.length > 0 && deeds.every(isRead),
+    hasVisits: cues.some(({ after }) => (after.cluster?.traffic.length ?? 0) > 0),
   };
 }
 
-function isPoint(cause: ClusterCause, frame: StoryFrame | undefined, { steps, kind, things, replaced, isOnlyRead }: Focus): boolean {
+function isPoint(cause: ClusterCause, frame: StoryFrame | undefined, focus: Focus): boolean {
+  const { steps, kind, things, replaced, isOnlyRead, hasVisits } = focus;
   const code = frame?.caption.code;
   const isInNamedStep = code !== undefined && steps.includes(code);
   const isOnSubject = things.some((thing) => isAbout(cause, thing));
@@ -126,9 +135,13 @@ function isPoint(cause: ClusterCause, frame: StoryFrame | undefined, { steps, ki
   if (cause.kind === kind || ALWAYS_POINT.has(cause.kind)) return true;
   if (STEPS_ABOUT_APPLICATION[cause.kind]?.some((each) => steps.includes(each))) return true;
 
+  // In a replacement, the news are the disk that is taken over, and the endpoint to which the visits go.
+  if (cause.kind === 'mount' && replaced.has(workloadIn(cause))) return true;
+  if (cause.kind === 'endpoint' && hasVisits && steps.includes('roundReplace')) return true;
+
   // Endpoints and heartbeats go with every pod and node, so they are the point only if a step is about them or their own object.
   if (cause.kind === 'select' || cause.kind === 'endpoint' || cause.kind === 'heartbeat')
-    return hasNamedNothing || things.some((thing) => !isWorkload(thing) && isAbout(cause, thing));
+    return hasNamedNothing || things.some((thing) => !isWorkload(thing) && !isPod(thing) && isAbout(cause, thing));
 
   if (isRoutine(cause)) {
     if (steps.length > 0) return isInNamedStep && (STEPS_ABOUT[cause.kind]?.includes(code) ?? true);
@@ -136,7 +149,10 @@ function isPoint(cause: ClusterCause, frame: StoryFrame | undefined, { steps, ki
   }
 
   // Every pod that goes is stopped, and one that is killed at the end of its grace period has not failed.
-  if (cause.kind === 'signal') return hasNamedNothing || isOnSubject || (isInNamedStep && STEPS_ABOUT_STOPPING.includes(code));
+  if (cause.kind === 'signal') {
+    const isAboutStopping = isInNamedStep && STEPS_ABOUT_STOPPING.includes(code);
+    return hasNamedNothing || isAboutStopping || (isOnSubject && !replaced.has(workloadIn(cause)));
+  }
 
   const isNewFailure = cause.tone === 'bad' && !isOnlyRead;
   return hasNamedNothing || isInNamedStep || isOnSubject || isNewFailure;
@@ -151,10 +167,13 @@ function isPoint(cause: ClusterCause, frame: StoryFrame | undefined, { steps, ki
 export function attentionOf(cues: readonly AttendedCue[], pacing: Pacing): readonly Attention[] {
   const focus = focusOf(cues, pacing);
 
-  const ofActs = cues.map(({ event, frame, isPreparation }): Attention | undefined => {
+  const lastCall = focus.steps.length === 0 ? cues.findLastIndex(({ event }) => event.type === 'call') : -1;
+
+  const ofActs = cues.map(({ event, frame, isPreparation }, index): Attention | undefined => {
     if (isPreparation) return 'brief';
     if (isUsersDeed(event)) return 'point';
     if (event.type !== 'act') return undefined;
+    if (index < lastCall && event.causes.every(preparesCall)) return 'brief';
     return event.causes.some((cause) => isPoint(cause, frame, focus)) ? 'point' : 'brief';
   });
 

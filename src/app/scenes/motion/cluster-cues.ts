@@ -25,7 +25,10 @@ const ACT_MS = { say: 600, leg: 430, hold: 400, holdFailure: 1_000 };
 const CONTENT_MS = { say: 350, leg: 620, leastTravel: 1_000, mostTravel: 1_600, inPlace: 1_500, hold: 600, holdSum: 1_100 };
 /** The time in which a container that has failed topples, or one that has ended shrinks. */
 const ENDING_MS = { failed: 1_000, clean: 550 };
-const CALL_MS = { say: 250, leg: 650, hold: 900, answerLeg: 450 };
+/** A lookup has two legs, there and back. If nothing follows it, it is the point, and takes longer. */
+const CALL_MS = { say: 250, leg: 800, hold: 900, answerLeg: 450, lookupAlone: 3_300 };
+/** The time in which a level rises when a program starts. */
+const LEVEL_MS = 1_500;
 const CHANGE_MS = 450;
 /** An idle time gets just long enough for the lanes to fill. */
 const IDLE = { fromUs: 1_000_000, ms: 90 };
@@ -161,8 +164,11 @@ function actLengthsOf(cue: Untimed, causes: readonly ClusterCause[]): CueLengths
   return { sayMs: ACT_MS.say, travelMs: legs * ACT_MS.leg, holdMs };
 }
 
+const usageIn = ({ cluster }: Snapshot): string =>
+  JSON.stringify(cluster?.pods.flatMap(({ levels }) => [levels?.cpu.used, levels?.memory.used].filter(Boolean)));
+
 /** Returns the lengths of the first cue of its kind. */
-function fullLengthsOf(cue: Untimed, previous: Untimed | undefined): CueLengths {
+function fullLengthsOf(cue: Untimed, previous: Untimed | undefined, { drawsLevels }: Pacing): CueLengths {
   const { event, before, after } = cue;
 
   switch (event.type) {
@@ -170,13 +176,16 @@ function fullLengthsOf(cue: Untimed, previous: Untimed | undefined): CueLengths 
       const { sayMs, travelMs, holdMs } = actLengthsOf(cue, event.causes);
       const hasSaidIt = wordsOf(event) === wordsOf(previous?.event);
       const endingsMs = endedRuns(before, after).map((run) => ENDING_MS[run.hasFailed ? 'failed' : 'clean']);
-      return { sayMs: hasSaidIt ? 0 : sayMs, travelMs, holdMs: Math.max(holdMs, ...endingsMs) };
+      const levelMs = drawsLevels && event.causes[0]?.kind === 'start' && usageIn(before) !== usageIn(after) ? LEVEL_MS : 0;
+      return { sayMs: hasSaidIt ? 0 : sayMs, travelMs, holdMs: Math.max(holdMs, levelMs, ...endingsMs) };
     }
     case 'call': {
       const { route, lookup } = event.request;
+      const isResolved = lookup !== undefined && (lookup.addresses.length > 0 || lookup.aliasOf !== undefined);
+      const legs = Math.max(1, route.length - 1 + Number(lookup !== undefined) + Number(isResolved));
       return {
         sayMs: CALL_MS.say,
-        travelMs: Math.max(1, route.length - 1 + Number(lookup !== undefined)) * CALL_MS.leg,
+        travelMs: isResolved && route.length === 1 ? CALL_MS.lookupAlone : legs * CALL_MS.leg,
         holdMs: Math.max(CALL_MS.hold, event.request.result === 'answered' ? (route.length - 1) * CALL_MS.answerLeg : 0),
       };
     }
@@ -204,7 +213,7 @@ export function clusterMotion(snapshots: Snapshots, lanes: Lanes | undefined, pa
   const full = untimed.map((cue, index) => {
     const previous = untimed.slice(0, index).findLast(({ event }) => event.type !== 'change');
     const isPreparation = cue.after.model.position <= (pacing.dwellsFrom ?? 0);
-    return { ...cue, ...fullLengthsOf(cue, previous), frame: snapshots.steps[cue.step]?.frame, isPreparation };
+    return { ...cue, ...fullLengthsOf(cue, previous, pacing), frame: snapshots.steps[cue.step]?.frame, isPreparation };
   });
   const cues = timed(full, pacing);
 

@@ -10,6 +10,8 @@ export interface Pacing {
   readonly subject?: { readonly things: readonly Thing[]; readonly causeKind: string | undefined } | undefined;
   /** What happens up to this position only prepares the point, and is played fastest. */
   readonly dwellsFrom?: number | undefined;
+  /** The picture draws the pods' use of CPU or memory, so a level that changes needs time. */
+  readonly drawsLevels?: boolean | undefined;
   /** Returns the time in which a step's caption is read. Without it there are no captions. */
   readonly readingMs?: ((frame: StoryFrame) => number) | undefined;
   /** Only Flow draws a story's messages. In any other view, a step's effect need not wait for them. */

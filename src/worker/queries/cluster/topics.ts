@@ -3,6 +3,7 @@ import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { ClusterAnswer, ClusterPolicy, ClusterQuery } from '#protocol/cluster.ts';
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
 import type { NetworkPolicy, Pod, ResourceQuota } from '#sim/api/generated/types.ts';
+import { formatSelector, selectorOf } from '#sim/api/selectors.ts';
 import { type ApiObject, keyOf } from '#sim/api/meta.ts';
 import { milliValue } from '#sim/api/quantity.ts';
 import { etcdIn } from '#sim/etcd/members.ts';
@@ -101,7 +102,8 @@ function listPolicies({ cluster, isShown }: Sources): readonly ClusterPolicy[] {
 
     const policy = object as NetworkPolicy;
     const { namespace = '', name = '' } = policy.metadata;
-    return { kind: 'NetworkPolicy', key: policyKeyOf(policy), namespace, name, hasRules: hasRules(policy) };
+    const selector = formatSelector(selectorOf(policy.spec?.podSelector ?? {}));
+    return { kind: 'NetworkPolicy', key: policyKeyOf(policy), namespace, name, selector, hasRules: hasRules(policy) };
   };
   return cluster.listByAge('resourcequotas', 'networkpolicies').filter(isShown).slice(0, POLICIES_MAX).map(describe);
 }

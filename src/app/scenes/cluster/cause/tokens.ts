@@ -1,11 +1,11 @@
 // Chooses the token of a cause: its kind, and the content that it shows.
-import type { ClusterCause, DeedCode } from '#protocol/cluster-cause.ts';
+import type { CauseStop, ClusterCause, DeedCode } from '#protocol/cluster-cause.ts';
 import { type Box, clamp } from '../../diagram/curve.ts';
 import { shortPodName } from '../../diagram/names.ts';
 import { rightOf } from '../boxes.ts';
 import type { Layers } from '../layers.ts';
 import type { ClusterLayout } from '../layout.ts';
-import type { Line } from '../lines.ts';
+import { type Line, lineLength, splitLine } from '../lines.ts';
 import type { CauseLeg } from './layout.ts';
 
 export type TokenKind = 'record' | 'object' | 'request' | 'probe' | 'start' | 'stop' | 'kill' | 'heartbeat' | 'value' | 'removed';
@@ -18,11 +18,11 @@ interface TokenLook {
 /** A label has one or two rows. */
 const ROW_LETTERS = 40;
 /** Token.module.css draws a label's letters at this width, with this much around them. */
-const LABEL_PX = { letter: 9, padding: 26 };
+const LABEL_PX = { letter: 9, padding: 26, halfHeight: 17 };
 const SIGNALS: Readonly<Partial<Record<DeedCode, string>>> = { preStop: 'preStop', stopSignal: 'SIGTERM', killSignal: 'SIGKILL' };
 
-function kindOf({ kind, deed, carries }: ClusterCause): TokenKind {
-  if (kind === 'create' || kind === 'schedule') return 'record';
+function kindOf({ kind, deed, carries, target }: ClusterCause): TokenKind {
+  if (kind === 'create' || kind === 'schedule' || target.type === 'refusedPod') return 'record';
   if (kind === 'probe' || kind === 'heartbeat') return kind;
   if (kind === 'outOfMemory' || deed.code === 'killSignal') return 'kill';
   if (deed.code === 'loseEndpoint' || deed.code === 'failToPull') return 'removed';
@@ -60,14 +60,37 @@ export function tokenOf(cause: ClusterCause, layers: Layers): TokenLook {
   return { kind: kindOf(cause), text: text === '' ? undefined : inRows(text) };
 }
 
+const WORDLESS_KINDS: Readonly<Partial<Record<TokenKind, TokenKind>>> = { value: 'object', removed: 'stop' };
+
+/** Returns the token of a cue that is over before its content could be read. */
+export const withoutContent = ({ kind }: TokenLook): TokenLook => ({ kind: WORDLESS_KINDS[kind] ?? kind, text: undefined });
+
 const reachOf = (text: string): number => (Math.min(text.length, ROW_LETTERS) * LABEL_PX.letter + LABEL_PX.padding) / 2;
+
+/** A label stays within this share of its way when it keeps clear of one end. */
+const CLEARANCE_SHARE_MAX = 0.35;
+
+/** Shortens the start of a label's way, so that the label stands beside the pod or the object there, and not on it. */
+function clearOfStart(line: Line, stop: CauseStop | undefined, text: string): Line {
+  const [first, second] = line;
+  const isThing = stop?.type === 'object' || (stop?.type === 'pod' && stop.place === undefined);
+  if (!isThing || !first || !second) return line;
+
+  const isSideways = Math.abs(second.x - first.x) > Math.abs(second.y - first.y);
+  const clearance = isSideways ? reachOf(text) : LABEL_PX.halfHeight;
+  return splitLine(line, Math.min(clearance, lineLength(line) * CLEARANCE_SHARE_MAX))[1];
+}
 
 /** A label would hide kubectl and the API server. So a command's sets out from the API server, and an answer's passes at their right. */
 export function labelWay({ kind, text }: TokenLook, legs: readonly CauseLeg[], { controlPlane }: ClusterLayout): Line {
   const isLabel = text !== undefined && kind !== 'record';
   const isCommand = isLabel && legs[0]?.from.type === 'client' && legs.length > 1;
-  const line = legs.slice(isCommand ? 1 : 0).flatMap(({ points }) => points);
-  if (!isLabel || legs.at(-1)?.to.type !== 'client') return line;
+  const whole = legs.slice(isCommand ? 1 : 0).flatMap(({ points }) => points);
+  if (!isLabel) return whole;
+
+  const fromEnd = clearOfStart(clearOfStart(whole, legs[0]?.from, text).toReversed(), legs.at(-1)?.to, text);
+  const line = fromEnd.toReversed();
+  if (legs.at(-1)?.to.type !== 'client') return line;
 
   const leastX = rightOf(controlPlane.homes.apiServer.box) + reachOf(text);
   return line.map(({ x, y }) => ({ x: Math.max(x, leastX), y }));

@@ -27,6 +27,10 @@ export function withWholeRoute(cause: ClusterCause, { after, acts }: Change): Cl
   // An autoscaler's sum has had a cue of its own.
   if (cause.kind === 'autoscale') return { ...cause, sum: undefined };
 
+  // A pod's record goes on from the kubelet to its place on the machine.
+  if (cause.kind === 'schedule' && last?.type === 'kubelet' && cause.target.type === 'pod')
+    return { ...cause, route: [...route, { type: 'pod', uid: cause.target.uid }] };
+
   if (last?.type === 'pod' && container !== undefined)
     return { ...cause, route: route.with(-1, { ...last, place: { type: 'container', name: String(container) } }) };
 

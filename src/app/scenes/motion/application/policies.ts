@@ -20,7 +20,7 @@ export function policyEffects({ before, after }: Change): readonly Effect[] {
       target: targetOf(pod),
       deed: { code: policy.hasRules ? 'allowSome' : 'allowNone' },
       route: [objectStop(policy.key), stopAt(pod)],
-      carries: policy.name,
+      carries: policy.selector || policy.name,
     };
   });
 

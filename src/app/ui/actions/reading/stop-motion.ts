@@ -108,6 +108,7 @@ export async function loadMotion(stop: RecordedStop, at: 'start' | 'end', signal
         dwellsOn: branch.scene.plays,
         subject: { things: (recorder.lastMark?.subject ?? []).map(parseThing), causeKind: branch.scene.cause?.kind },
         dwellsFrom: model.inputs[recorder.lastMark?.fromInput ?? -1]?.position,
+        drawsLevels: branch.scene.layers?.some((layer) => layer === 'cpu-use' || layer === 'memory-use'),
         wantedMs: WANTED_MS.story,
       });
   if (signal.aborted || !motion || motion.durationMs < SHOWN_FROM_MS) return false;

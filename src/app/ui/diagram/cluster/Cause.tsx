@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { CauseAmount, CauseStop } from '#protocol/cluster-cause.ts';
 import type { CauseLeg } from '#app/scenes/cluster/cause/layout.ts';
-import { labelWay, tokenOf, wayWithin } from '#app/scenes/cluster/cause/tokens.ts';
+import { labelWay, tokenOf, wayWithin, withoutContent } from '#app/scenes/cluster/cause/tokens.ts';
 import { CORNER_PX, lineLength, pathText } from '#app/scenes/cluster/lines.ts';
 import type { Span } from '#app/scenes/motion/motion.ts';
 import { outsideBoxOf } from '#app/scenes/cluster/outside-stops.ts';
@@ -73,8 +73,9 @@ function Arrows({ cause: { kind, deed, tone }, placed, passesGate }: RoutedCause
 }
 
 function CauseToken({ route: { cause, placed }, span }: { readonly route: RoutedCause; readonly span: Span }): React.JSX.Element {
-  const { scene, layout } = useDrawing();
-  const look = tokenOf(cause, scene.layers);
+  const { scene, layout, cue } = useDrawing();
+  const whole = tokenOf(cause, scene.layers);
+  const look = cue?.isBrief ? withoutContent(whole) : whole;
   const line = labelWay(look, placed.legs, layout);
   const path = pathText(wayWithin(layout.bounds, look, line), CORNER_PX.square);
   return <Token {...look} path={path} span={span} identity={'workload' in cause.target ? identityOf(cause.target.workload) : undefined} />;

@@ -75,12 +75,13 @@ export function ClusterPicture({ scene, layout, camera, width, showsCauses, cont
   const call = useCall(picture, showsCauses, hasNoCall);
 
   const { cue, phase } = played ?? {};
+  const beforeArrival = phase === 'arrived' ? played?.before.scene : undefined;
   const drawing = useMemo(() => {
     const isTravelling = cue !== undefined && phase !== 'arrived' && cue.event.type !== 'wait';
     const travel = isTravelling ? travelOf(cue) : undefined;
     const { actors = NONE, targets = NONE } = causes ?? {};
-    return { scene, layout, showsCauses, controls, passed: (!travel && call?.passed) || NONE, actors, targets, travel, cue };
-  }, [scene, layout, showsCauses, controls, call, causes, cue, phase]);
+    return { scene, layout, showsCauses, controls, passed: (!travel && call?.passed) || NONE, actors, targets, travel, cue, beforeArrival };
+  }, [scene, layout, showsCauses, controls, call, causes, cue, phase, beforeArrival]);
 
   // A call's legs take the place of standing lines only once they are drawn.
   const wires = call && !drawing.travel ? call.wires : picture.wires;

@@ -11,6 +11,7 @@ import { highlightAttributes, useObjectHighlight } from '../subject.ts';
 import { boxStyle, useDrawing } from './context.ts';
 import styles from './Copies.module.css';
 import { useClusterText } from './texts.ts';
+import { useGrowthOnMachine } from './useGrowth.ts';
 
 const PADDING_PX = 44;
 
@@ -64,7 +65,7 @@ function Group({ placed: { group, box, rows }, origin, hasRule }: GroupProps): R
 }
 
 export function PodWithCopies({
-  tile: { pod, look },
+  tile: { id, pod, look },
   box,
   origin,
 }: {
@@ -74,6 +75,7 @@ export function PodWithCopies({
 }): React.JSX.Element {
   const { scene, layout } = useDrawing();
   const highlight = useObjectHighlight(`pods/${pod.key}`);
+  const growth = useGrowthOnMachine(id);
   const groups = placeCopies(scene, layout);
   const hasChanged = groups.some(({ group }) => group.copies.some(({ state }) => state === 'stale' || state === 'updated'));
 
@@ -87,6 +89,7 @@ export function PodWithCopies({
       data-phase={pod.phase}
       data-look={look}
       data-tight={groups[0]?.isTight || undefined}
+      {...growth}
       {...highlightAttributes(highlight)}
     >
       <b className={styles['name']}>{shortPodName(pod.name)}</b>

@@ -19,6 +19,7 @@ import { Outside } from './Outside.tsx';
 import { useClusterText } from './texts.ts';
 import { Tools, useTools } from './Tools.tsx';
 import { Words, allWords } from './Words.tsx';
+import { useGrowth } from './useGrowth.ts';
 
 const BUTTON_PX = 28;
 const NAME_MARGINS_PX = 8;
@@ -38,6 +39,7 @@ function Entrance({ object, placed, label, button, children }: EntranceProps): R
   const { passed, controls } = useDrawing();
   const highlight = useObjectHighlight(object.key) ?? (passed.includes(object.key) ? 'now' : undefined);
   const tools = useTools();
+  const growth = useGrowth(({ services, routers }) => [...services, ...routers].some(({ key }) => key === object.key));
 
   const isRouter = 'rules' in object;
   const send = !(isRouter && object.kind === 'Gateway') && controls?.entrance(object);
@@ -51,6 +53,7 @@ function Entrance({ object, placed, label, button, children }: EntranceProps): R
       data-wired={object.key}
       data-shape="object"
       {...highlightAttributes(highlight)}
+      {...growth}
       {...tools.handlers}
     >
       <button

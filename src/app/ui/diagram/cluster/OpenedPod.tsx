@@ -16,6 +16,7 @@ import { RequestLine, RequestNote, RequestSign } from './Request.tsx';
 import { Token } from './Token.tsx';
 import styles from './Tile.module.css';
 import { Tools, useTools } from './Tools.tsx';
+import { useGrowthOnMachine } from './useGrowth.ts';
 
 const LOOP = { depth: 14, noteTop: 22, sideways: 26 };
 
@@ -71,7 +72,13 @@ function Loopback({ request, loopback: { from, to }, containerCount }: LoopbackP
   );
 }
 
-export function OpenedPod({ tile: { pod, look }, style }: { readonly tile: PodTile; readonly style: CSSProperties }): React.JSX.Element {
+export function OpenedPod({
+  tile: { id, pod, look },
+  style,
+}: {
+  readonly tile: PodTile;
+  readonly style: CSSProperties;
+}): React.JSX.Element {
   const { scene, controls } = useDrawing();
   const { request, nowUs } = scene;
   const showsHostIds = scene.layers.has('process-ids');
@@ -83,6 +90,7 @@ export function OpenedPod({ tile: { pod, look }, style }: { readonly tile: PodTi
   const showsPhase = useViewRules((rules) => rules.showsPodPhase);
   const namesSandbox = useViewRules((rules) => rules.showsPodPhase && !rules.isIllustration);
   const tools = useTools();
+  const growth = useGrowthOnMachine(id);
 
   const [caller] = request?.route ?? [];
   const loopback = caller?.type === 'pod' && caller.key === pod.key ? request?.loopback : undefined;
@@ -93,6 +101,7 @@ export function OpenedPod({ tile: { pod, look }, style }: { readonly tile: PodTi
       data-testid="cluster-pod"
       data-name={pod.name}
       data-phase={pod.phase}
+      {...growth}
       {...tools.handlers}
     >
       <PodParts

@@ -18,6 +18,7 @@ import { Gate } from './Gate.tsx';
 import styles from './Shelf.module.css';
 import { useClusterText } from './texts.ts';
 import { Words, allWords } from './Words.tsx';
+import { useGrowth } from './useGrowth.ts';
 
 /** The room that the files of a volume need below its words. */
 const FILES_PX = { width: 150, height: 36 };
@@ -84,6 +85,7 @@ function Item({ placed, origin }: { readonly placed: PlacedItem; readonly origin
   const { item, box, shape, words, hasWordsBelow } = placed;
   const key = objectKeyOf(item);
   const highlight = useObjectHighlight(key?.startsWith('nodes/') ? undefined : key);
+  const growth = useGrowth(({ shelf }) => shelf.items.some(({ id }) => id === item.id));
 
   const texts = shelfWords(item, scene, showsCauses, t);
   const files = item.type === 'disk' || item.type === 'volume' ? item.object.files : [];
@@ -102,6 +104,7 @@ function Item({ placed, origin }: { readonly placed: PlacedItem; readonly origin
       title={allWords(texts).join('\n')}
       aria-label={allWords(texts).join(', ')}
       data-key={key}
+      {...growth}
       data-identity={colourOf(item, scene)}
       data-tone={isMissing ? 'bad' : shapeProps.isAbsent ? 'warn' : undefined}
       data-shape="object"

@@ -6,7 +6,7 @@ import type { Text } from '#app/scenes/cluster/fit-words.ts';
 import { type Level, levelsOf } from '#app/scenes/cluster/levels.ts';
 import type { PlacedTile } from '#app/scenes/cluster/machine-layout.ts';
 import { tileParts } from '#app/scenes/cluster/tile-layout.ts';
-import { recordWords, tileWords } from '#app/scenes/cluster/tile-words.ts';
+import { type ClusterText, recordWords, tileWords } from '#app/scenes/cluster/tile-words.ts';
 import { type Tile, detailsOf, podsOf } from '#app/scenes/cluster/tiles.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import { clusterTimeAt } from '#app/scenes/motion/motion.ts';
@@ -23,6 +23,7 @@ import { useClusterText } from './texts.ts';
 import styles from './Tile.module.css';
 import { Tools, useTools } from './Tools.tsx';
 import { Words, allWords } from './Words.tsx';
+import { useGrowthOnMachine } from './useGrowth.ts';
 
 /** A fence takes this share of the height of its pod's shape on each side. */
 const FENCE_SHARE = 0.13;
@@ -134,6 +135,19 @@ function inspect(tile: Tile): void {
   else if (pod) inspectObject(`pods/${pod.key}`);
 }
 
+/** Lists the lines of a tile's tooltip, which a screen reader also hears. */
+function labelOf(tile: Tile, texts: readonly Text[], levels: readonly Level[], t: ClusterText): readonly string[] {
+  const told = texts.filter(({ role }) => role !== 'id' && role !== 'wait' && (role !== 'name' || tile.type !== 'pod'));
+  const states = [
+    tile.look === 'ready' && t('stage:pod.ready'),
+    tile.isOlder && t('stage:pod.older'),
+    detailsOf(tile)?.isolation && t('pod.isolated'),
+  ];
+
+  const lines = [tile.type === 'pod' && tile.name, ...allWords(told), ...states, ...levels.map((level) => levelHeading(level, t))];
+  return lines.flatMap((line) => line || []);
+}
+
 interface TileCardProps {
   readonly placed: PlacedTile;
   /** The box of what it stands in. */
@@ -149,18 +163,11 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
   const pod = tile.type === 'pod' && tile.look !== 'ghost' ? tile.pod : undefined;
   const highlight = useObjectHighlight(pod && `pods/${pod.key}`) ?? (targets.includes(tile.id) ? 'now' : undefined);
   const tools = useTools();
+  const growth = useGrowthOnMachine(tile.id);
 
   const texts = useWordsWithProblems(tile, tileWords(tile, scene, showsCauses, t));
   const levels = levelsOf(tile, scene);
-  const told = texts.filter(({ role }) => role !== 'id' && role !== 'wait' && (role !== 'name' || tile.type !== 'pod'));
-  const states = [
-    tile.look === 'ready' && t('stage:pod.ready'),
-    tile.isOlder && t('stage:pod.older'),
-    detailsOf(tile)?.isolation && t('pod.isolated'),
-  ];
-  const label = [tile.type === 'pod' && tile.name, ...allWords(told), ...states, ...levels.map((level) => levelHeading(level, t))].filter(
-    Boolean,
-  );
+  const label = labelOf(tile, texts, levels, t);
   const attributes = {
     className: styles['tile'],
     title: label.join('\n'),
@@ -197,6 +204,7 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
       data-identity={tile.workload === undefined ? undefined : identityOf(tile.workload)}
       data-wired={tile.workload}
       data-leaving={(isRecord && travel !== undefined && travel.endMs > travel.startMs && targets.includes(tile.id)) || undefined}
+      {...(!isRecord && growth)}
       {...tools.handlers}
     >
       {tile.look === 'ghost' ? (

@@ -16,6 +16,7 @@ import { useClusterText } from './texts.ts';
 import { Tools, useTools } from './Tools.tsx';
 import { Words } from './Words.tsx';
 import styles from './Workloads.module.css';
+import { useGrowth } from './useGrowth.ts';
 
 const INSET_PX = { left: 10, right: 5 };
 const BUTTONS_PX = 52;
@@ -107,6 +108,7 @@ function WorkloadCard({ placed }: { readonly placed: PlacedWorkload }): React.JS
   const { key, kind, name } = workload;
   const highlight = useObjectHighlight(key) ?? (targets.includes(workload.workload) ? 'now' : undefined);
   const tools = useTools();
+  const growth = useGrowth(({ workloads }) => workloads.some((each) => each.key === key));
 
   const padding = form === 'line' ? 0 : CARD_PX.padding / (form === 'full' ? 2 : 4);
   const area = {
@@ -130,6 +132,7 @@ function WorkloadCard({ placed }: { readonly placed: PlacedWorkload }): React.JS
       data-wired={workload.workload}
       data-shape="object"
       {...highlightAttributes(highlight)}
+      {...growth}
       {...tools.handlers}
     >
       <button type="button" className={styles['body']} title={text} onClick={() => inspectObject(key)}>

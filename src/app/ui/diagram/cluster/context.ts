@@ -31,6 +31,8 @@ export interface Drawing {
   readonly travel: Span | undefined;
   /** The cue on screen. Without one, the picture rests. */
   readonly cue: Cue | undefined;
+  /** The scene that was drawn until the cue on screen arrived. */
+  readonly beforeArrival: ClusterScene | undefined;
   readonly controls: ClusterControls | undefined;
 }
 

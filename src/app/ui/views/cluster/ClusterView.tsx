@@ -2,6 +2,7 @@
 import { use, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
+import { LASTING } from '#app/scenes/cluster/cause/words.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
 import type { Frame, Motion } from '#app/scenes/motion/motion.ts';
@@ -82,7 +83,14 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow, lanesCost }: Pic
   const isOutdated = full.request?.isOutdated === true;
   const isMinor = isOutdated || full.request?.loopback !== undefined;
   const dropsRequest = (useViewRules((rules) => rules.cause?.kind === 'none') && isMinor) || (isForBackRow && isOutdated);
-  const answer = useMemo(() => (dropsRequest ? { ...full, request: undefined } : full), [full, dropsRequest]);
+  // Nobody has watched a lesson's set-up, so its last event explains nothing.
+  const isAtSetUp = useViewRules(({ setUpInputs }) => setUpInputs > 0 && model.inputs.length <= setUpInputs);
+  const dropsCause = isAtSetUp && full.cause !== undefined && !LASTING.has(full.cause.kind);
+  const answer = useMemo(
+    () =>
+      dropsRequest || dropsCause ? { ...full, ...(dropsRequest && { request: undefined }), ...(dropsCause && { cause: undefined }) } : full,
+    [full, dropsRequest, dropsCause],
+  );
   const { footprint: kept, heightPx: plannedHeightPx } = use(KeptRoomContext) ?? {};
   const mayBePost = useViewRules((rules) => rules.isIllustration || rules.hasIdleControlPlane);
   const hasText = useViewRules((rules) => rules.isIllustration);
