@@ -48,6 +48,8 @@ export function routeDisagreements(cause: ClusterCause, kernel: Kernel): readonl
   let id = firstMessageId(cause, kernel);
   return route.slice(1).flatMap((to, index) => {
     const from = route[index] ?? to;
+    const entersMachine = from.type === 'kubelet' && to.type === 'pod' && 'uid' in cause.target && cause.target.uid === to.uid;
+    if (entersMachine) return [];
     if (from.type !== 'apiServer' && to.type !== 'apiServer') return `${from.type} reaches ${to.type} without the API server`;
 
     for (; id <= trace.lastId; id++) {
