@@ -2,24 +2,32 @@
 import type { Language } from '#app/i18n/index.ts';
 import type { ClusterLayer } from '#protocol/cluster-layers.ts';
 import type { EventPlace, FileText, UserInput, ViewId, WorldConfig } from '#protocol/index.ts';
-import type { LessonProgress } from '#app/state/clusters/cluster.ts';
+import type { LessonProgress, SiteStart } from '#app/state/clusters/cluster.ts';
 import type { Level } from '#app/state/level.ts';
 import type { ExplorerPanel, InspectorTab } from '#app/state/selection.ts';
 import type { NodeDetail } from './node-details.ts';
 import type { RequestDraft } from '#app/scenes/explorers/http.ts';
 import { commandLineOf } from '#app/state/command-line.ts';
+import { manifestEdits } from './format/lazy-edits.ts';
+import type { ManifestEdits } from './format/manifest-edits.ts';
 import type { Goal } from './goals/goal.ts';
+import type { StageName } from './site/site.ts';
 
 /** Markdown in every language. A kubectl, curl, docker or ssh command in backticks can be run from the text. */
 export type Text = Readonly<Record<Language, string>>;
 
 /** An action on the cluster. Each one becomes exactly one input of the session. */
 export type Act = { readonly event?: EventPlace } &
-  /** `files` are given to the command in addition to the lesson's. */
+  /** `files` are given to the command in addition to the lesson's. `appended` is first added to the ends of the lesson's. */
   (
-    | { readonly command: string; readonly files?: readonly FileText[] }
-    /** Applies one of the lesson's files, after replacing its text with `text` and making the replacements in `changes`. */
-    | { readonly apply: string; readonly text?: string; readonly changes?: readonly (readonly [from: string, to: string])[] }
+    | { readonly command: string; readonly files?: readonly FileText[]; readonly appended?: readonly FileText[] }
+    /** Applies one of the lesson's files, after replacing its text with `text`, and making the `changes` and the `edits`. */
+    | {
+        readonly apply: string;
+        readonly text?: string;
+        readonly changes?: readonly (readonly [from: string, to: string])[];
+        readonly edits?: ManifestEdits;
+      }
     | { readonly input: UserInput }
   );
 
@@ -168,6 +176,17 @@ export interface Question extends TaskBase, Choice {
 
 export type Task = ActionTask | Look | Question;
 
+/** The part of the site in one of its lessons. */
+export interface LessonSite {
+  readonly stage: StageName;
+  /** The fields that must have their standard values, although the stage leaves them to the student. By object, as in `Deployment/site`. */
+  readonly fixed: Readonly<Record<string, readonly string[]>>;
+  /** The student's site from which the lesson starts. Without one, it starts from the stage's standard files. */
+  readonly start?: SiteStart;
+  /** Returns the same lesson with another start. Equal starts give the same object. */
+  readonly startingFrom: (start: SiteStart | undefined) => Lesson;
+}
+
 export interface Lesson {
   /**
    * Used in URLs: `?lesson=first-deployment`. For a lesson that is not built in, this is the declared id, a dot and a hash of the content.
@@ -196,6 +215,8 @@ export interface Lesson {
   readonly nodeDetails?: readonly NodeDetail[];
   /** Whether the Node view draws the host's processes, the PIDs and the image cache. By default it does if the lesson opens it. */
   readonly hostProcesses?: boolean;
+  /** Set if the lesson takes place on the student's site. Its `files` and `before` then include the site's. */
+  readonly site?: LessonSite;
   /** The files opened in the editor at the start. The first is active. */
   readonly files: readonly FileText[];
   /** Set-up actions. The lesson starts once the cluster is idle after them. */
@@ -216,9 +237,12 @@ export interface Chapter {
 }
 
 /** Returns a lesson's progress at a task, with what is needed to find the lesson again. */
-export function progressAt({ id, revision, builtIn, source }: Lesson, task: number): LessonProgress {
-  return { id, task, ...(builtIn ? revision > 1 && { revision } : { source }) };
+export function progressAt({ id, revision, builtIn, source, site }: Lesson, task: number): LessonProgress {
+  return { id, task, ...(builtIn ? revision > 1 && { revision } : { source }), ...(site?.start && { site: site.start }) };
 }
+
+/** Returns a lesson as it is for a student whose site was `start`. Any other lesson stays as it is. */
+export const withStart = (lesson: Lesson, start: SiteStart | undefined): Lesson => lesson.site?.startingFrom(start) ?? lesson;
 
 export const hasId = (lesson: Lesson, id = ''): boolean => lesson.id === id || lesson.aliases?.includes(id) === true;
 
@@ -240,19 +264,31 @@ export function appliedFile(act: Act, files: readonly FileText[]): FileText | un
   if (!('apply' in act)) return undefined;
   const original = act.text ?? files.find(({ name }) => name === act.apply)?.text;
   if (original === undefined) throw new Error(`there is no file ${act.apply}`);
-  return { name: act.apply, text: (act.changes ?? []).reduce((text, [from, to]) => text.replace(from, () => to), original) };
+
+  const changed = (act.changes ?? []).reduce((text, [from, to]) => text.replace(from, () => to), original);
+  return { name: act.apply, text: act.edits ? manifestEdits.get().editManifest(changed, act.edits) : changed };
+}
+
+/** Returns the files that an action leaves with another text: the applied one, or those that a command appends to. */
+function changedFiles(act: Act, files: readonly FileText[]): readonly FileText[] {
+  if (!('command' in act)) return [appliedFile(act, files) ?? []].flat();
+
+  return files.flatMap(({ name, text }) => {
+    const end = act.appended?.find((each) => each.name === name)?.text.trim();
+    return end === undefined ? [] : { name, text: text.includes(end) ? text : `${text.trimEnd()}\n${end}\n` };
+  });
 }
 
 /** Returns the lesson's files that a student writes for an action: the applied one, or those that a command brings its own text for. */
 export function writtenFiles(act: Act, files: readonly FileText[]): readonly FileText[] {
   const own = 'command' in act ? act.files?.filter(({ name }) => files.some((file) => file.name === name)) : undefined;
-  return own ?? [appliedFile(act, files) ?? []].flat();
+  return [...(own ?? []), ...changedFiles(act, files)];
 }
 
 /** Returns the files after an action has changed one of them. */
 export function filesAfter(files: readonly FileText[], act: Act): readonly FileText[] {
-  const file = appliedFile(act, files);
-  return file ? files.map((each) => (each.name === file.name ? file : each)) : files;
+  const changed = changedFiles(act, files);
+  return changed.length > 0 ? files.map((file) => changed.find(({ name }) => name === file.name) ?? file) : files;
 }
 
 /** Returns the lesson's files at the start of task `at`, assuming that earlier tasks were done with their given solutions. */
@@ -267,7 +303,7 @@ export function filesBefore({ files, tasks }: Pick<Lesson, 'files' | 'tasks'>, a
 export function inputOf({ event, ...act }: Act, files: readonly FileText[]): UserInput {
   if (event) return { ...inputOf(act, files), event };
   if ('input' in act) return act.input;
-  if ('command' in act) return { type: 'kubectl', ...commandLineOf(act.command, files, act.files) };
+  if ('command' in act) return { type: 'kubectl', ...commandLineOf(act.command, filesAfter(files, act), act.files) };
   const file = appliedFile(act, files);
   return { type: 'kubectl', args: ['apply', '-f', act.apply], files: file ? [file] : [] };
 }

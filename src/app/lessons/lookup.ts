@@ -3,7 +3,7 @@ import { loadBuiltInLesson, loadEarlierRevisions, loadedLesson } from './content
 import { seedOf } from './drills/seed.ts';
 import { LessonError } from './format/problems.ts';
 import { drills, parser } from './lazy-modules.ts';
-import { type Lesson, hasId } from './lesson.ts';
+import { type Lesson, hasId, withStart } from './lesson.ts';
 import { splitVariantId } from './variant.ts';
 
 /** Lessons that are not built in, by id and source. The page compares lessons by identity, so each is parsed once. */
@@ -29,9 +29,9 @@ const loadedLessonOrDrill = (id: string, revision?: number): Lesson | undefined 
 /** Returns the lesson that a progress record belongs to, in the revision with which it was started, if it is known and valid. */
 export function lessonFor(progress: LessonProgress | undefined): Lesson | undefined {
   if (!progress) return undefined;
-  const { id, revision = 1, source } = progress;
+  const { id, revision = 1, source, site } = progress;
   const lesson = source === undefined ? loadedLessonOrDrill(id, revision) : fromSource(source, id);
-  return lesson?.id === id ? lesson : undefined;
+  return lesson?.id === id ? withStart(lesson, site) : undefined;
 }
 
 /** Downloads the latest revision of a built-in lesson, or the drills. */
@@ -58,4 +58,4 @@ export async function loadLessonFor(progress: LessonProgress | undefined): Promi
 
 /** Like `lessonFor`, but returns the latest revision, with which new work starts. */
 export const latestLessonFor = (progress: LessonProgress): Lesson | undefined =>
-  lessonFor({ ...progress, revision: loadedLessonOrDrill(progress.id)?.revision });
+  lessonFor({ ...progress, site: undefined, revision: loadedLessonOrDrill(progress.id)?.revision });

@@ -33,7 +33,6 @@ import { isRefusalToBePredicted, showOpeningPrediction, stopForPrediction } from
 import { currentContext, currentRecord, record, records } from './progress.ts';
 import { findUndoneTask, reopenFrom } from './records.ts';
 import { topicCheckedBy } from './path.ts';
-import { inputWithSiteWords } from './site-words.ts';
 import { noteCheckTask, noteFinished } from './review/store.ts';
 import { type LessonState, TASK_START, isInTest, isOnPath, setLessonInAddress, useLesson } from './state.ts';
 import { storedIds } from './stored-progress.ts';
@@ -210,7 +209,7 @@ async function prepareCluster(
   const { generation } = useCluster.getState();
   const isOpen = (): boolean => useCluster.getState().generation === generation;
   for (const [index, act] of lesson.before.entries()) {
-    if (isOpen() && (await give(inputWithSiteWords(inputOf(act, lesson.files)))) && isOpen()) await world.step('quiet');
+    if (isOpen() && (await give(inputOf(act, lesson.files))) && isOpen()) await world.step('quiet');
     // The input is missing if it was rejected, or if the user stopped a slow set-up.
     if (isOpen() && useWorld.getState().model.inputs.length <= index) return 'failed';
   }

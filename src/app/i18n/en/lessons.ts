@@ -244,6 +244,8 @@ export default {
     patternSize: 'The pattern is too large. Shorten it, or use smaller repetition counts.',
     step: 'Use a step’s number, a caption code, or one of: {{values}}.',
     noFile: 'The lesson has no file {{name}}. Add it under files.',
+    noObject: '{{name}} has no object {{object}} at this point of the lesson.',
+    objectKey: 'Name an object by its kind and name, as in Deployment/web.',
     noText: '{{name}} does not contain this text at this point of the lesson.',
     noRightOption: 'Mark an option with right: true.',
     needsAbove: 'An item can only need items above it. They are numbered from 1.',

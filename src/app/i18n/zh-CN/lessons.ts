@@ -229,6 +229,8 @@ export default {
     patternSize: '正则表达式太大。请缩短，或减小重复次数。',
     step: '请使用步骤序号、解说的代码，或以下值之一：{{values}}。',
     noFile: '课程里没有文件 {{name}}。请把它加到 files 下。',
+    noObject: '课程进行到这里时，{{name}} 中没有对象 {{object}}。',
+    objectKey: '请用类别和名称指定对象，例如 Deployment/web。',
     noText: '课程进行到这里时，{{name}} 中没有这段文字。',
     noRightOption: '请用 right: true 标出正确选项。',
     needsAbove: '只能依赖排在它上面的项，编号从 1 开始。',

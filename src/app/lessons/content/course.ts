@@ -161,31 +161,27 @@ export const LESSON_IDS = COURSE.flatMap(({ ids }) => ids);
 /** In these lessons the student has to find a fault. */
 export const TROUBLESHOOTING_IDS: readonly string[] = lessonsOf(TROUBLESHOOTING);
 
-/** The lessons that make about two hours, at six minutes for a lesson and twelve for a challenge. The others go deeper. */
-export const CORE_PATH: readonly string[] = [
-  'first-pod',
-  'site-pod',
-  'site-deployment',
-  'site-service',
-  'pods-come-back',
-  'containers-and-vms',
-  'build-push-run',
-  'ports-and-selectors',
-  'room-on-a-node',
-  'settings',
-  'from-outside',
-  'challenge-shop',
+/** The topics in which the student builds their site, in order. The others go deeper. */
+export const CORE_TOPICS: readonly string[] = [
+  'what-is-kubernetes',
+  'pod',
+  'flow',
+  'services',
+  'self-healing',
+  'containers',
+  'images',
+  'labels',
+  'scheduling',
+  'configuration',
+  'service-types',
   'rolling-update',
-  'no-request-lost',
-  'data-that-stays',
-  'detective',
-  'will-it-survive',
-];
+  'volumes',
+  'crash-loop',
+  'survival',
+] satisfies readonly TopicId[];
 
-/** The topics that have a core lesson, in order. */
-export const CORE_TOPICS: readonly string[] = COURSE.flatMap(({ topics }) =>
-  Object.keys(topics).filter((topic) => topics[topic]?.some((id) => CORE_PATH.includes(id))),
-);
+/** The first lesson of each core topic. */
+export const CORE_PATH: readonly string[] = CORE_TOPICS.flatMap((topic) => COURSE.flatMap(({ topics }) => topics[topic]?.[0] ?? []));
 
 /** The check of a core topic ends with one task, which is a lesson with this id. It is not listed with the others. */
 export const checkLessonId = (topic: string): string => `check-${topic}`;

@@ -1,9 +1,11 @@
 // The built-in lessons that have been downloaded. A link to one lesson downloads only its chapter.
 import { lessonOf } from '../format/convert.ts';
-import { includes } from '../format/lazy-modules.ts';
+import { manifestEdits } from '../format/lazy-edits.ts';
+import { includes, siteLessons } from '../format/lazy-modules.ts';
 import type { ValidDocument } from '../format/schema.ts';
 import { parser } from '../lazy-modules.ts';
 import type { Lesson } from '../lesson.ts';
+import { withReleasedWords } from '../site/released-words.ts';
 import { splitVariantId } from '../variant.ts';
 import type * as earlierRevisions from './earlier-revisions.ts';
 
@@ -26,6 +28,8 @@ export function addModules(byPath: Readonly<Record<string, LessonModule>>): void
   Object.assign(modules, byPath);
 }
 
+const loadEdits = (): Promise<unknown> => Promise.all([manifestEdits.load(), siteLessons.load()]);
+
 /** Downloads a built-in lesson, and returns its latest revision. */
 export async function loadBuiltInLesson(id: string): Promise<Lesson | undefined> {
   const path = pathOf(id);
@@ -35,14 +39,15 @@ export async function loadBuiltInLesson(id: string): Promise<Lesson | undefined>
   const module = modules[path] ?? (await load());
   const needsParser = module.compiled === undefined || module.compiled.variables !== undefined;
   const needsIncludes = module.default.includes('include:');
-  await Promise.all([needsParser && parser.load(), needsIncludes && includes.load()]);
+  const needsEdits = /^site:|\b(?:set|add|remove):/m.test(module.default);
+  await Promise.all([needsParser && parser.load(), needsIncludes && includes.load(), needsEdits && loadEdits()]);
 
   modules[path] = module;
   return loadedLesson(id);
 }
 
 export async function loadEarlierRevisions(): Promise<void> {
-  [earlier] = await Promise.all([import('./earlier-revisions.ts'), parser.load(), includes.load()]);
+  [earlier] = await Promise.all([import('./earlier-revisions.ts'), parser.load(), includes.load(), loadEdits()]);
 }
 
 /** An earlier revision may not say which of its goals are passing, so any may be. */
@@ -61,7 +66,10 @@ function latestLesson({ default: source, compiled }: LessonModule, id: string): 
 function earlierLesson(latest: LessonModule, id: string, revision: number): Lesson | undefined {
   const { baseId, seed } = splitVariantId(id);
   const source = earlier?.earlierSource(baseId, revision, latest.default);
-  return source === undefined ? undefined : withPassingGoals(parser.get().parseLesson(source, { builtIn: true, seed }));
+  if (source === undefined) return undefined;
+
+  const lesson = parser.get().parseLesson(source, { builtIn: true, seed });
+  return lesson.site ? lesson : withReleasedWords(withPassingGoals(lesson));
 }
 
 function lessonIn(id: string, earlierRevision?: number): Lesson | undefined {

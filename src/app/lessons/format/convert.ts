@@ -18,7 +18,7 @@ import {
   type Text,
   inputOf,
 } from '../lesson.ts';
-import { includes } from './lazy-modules.ts';
+import { includes, siteLessons } from './lazy-modules.ts';
 import type { ValidRequest } from './request.ts';
 import { seatInputOf } from './seat-input.ts';
 import type { ValidDocument } from './schema.ts';
@@ -88,6 +88,10 @@ export function actOf({
   apply = '',
   text,
   replace,
+  remove,
+  add,
+  set,
+  append,
   request,
   fault,
   visitors,
@@ -95,7 +99,8 @@ export function actOf({
   keepReloading,
   seat,
 }: Written<'setup'>[number]): Act {
-  if (run !== undefined) return { command: run, files };
+  if (run !== undefined)
+    return { command: run, files, ...(append && { appended: Object.entries(append).map(([name, end]) => ({ name, text: end })) }) };
   if (request) return { input: { type: 'request', http: httpRequestOf(draftOf(request)) } };
   if (visit !== undefined) return { input: { type: 'visit', url: visit } };
   if (keepReloading !== undefined) return { input: { type: 'visitRepeat', isOn: keepReloading } };
@@ -105,7 +110,9 @@ export function actOf({
   }
   if (fault) return { input: faultOf(fault) };
   if (seat) return { input: seatInputOf(seat, faultOf) };
-  return { apply, text, changes: replace?.map(({ from, to }) => [from, to]) };
+
+  const hasEdits = remove !== undefined || add !== undefined || set !== undefined;
+  return { apply, text, changes: replace?.map(({ from, to }) => [from, to]), ...(hasEdits && { edits: { remove, add, set } }) };
 }
 
 const actsOf = (written: WrittenTask['solution'] = []): readonly Act[] => [written].flat().map(actOf);
@@ -187,7 +194,7 @@ function taskOf(written: WrittenTask, at: number, isPassingByDefault: boolean): 
 
 export function lessonOf(document: ValidDocument, identity: Pick<Lesson, 'id' | 'aliases' | 'source' | 'builtIn'>): Lesson {
   const config = clusterOf(document.cluster ?? {}, identity.builtIn);
-  return {
+  const lesson: Lesson = {
     ...identity,
     revision: document.revision ?? 1,
     title: textOf(document.title),
@@ -208,4 +215,8 @@ export function lessonOf(document: ValidDocument, identity: Pick<Lesson, 'id' | 
     docs: document.docs,
     hasVariants: document.variables !== undefined,
   };
+  if (!document.site) return lesson;
+
+  const { stage, fixed = {}, edit } = typeof document.site === 'string' ? { stage: document.site } : document.site;
+  return siteLessons.get().siteLessonOf(lesson, { stage, fixed, edits: edit });
 }

@@ -7,7 +7,8 @@ import type { Lesson } from '../lesson.ts';
 import { variantId } from '../variant.ts';
 import { lessonOf } from './convert.ts';
 import { fieldIssuesOf } from './issues.ts';
-import { includes } from './lazy-modules.ts';
+import { manifestEdits } from './lazy-edits.ts';
+import { includes, siteLessons } from './lazy-modules.ts';
 import { type FieldIssue, LessonError, type LessonProblem } from './problems.ts';
 import { referenceIssues } from './references.ts';
 import { type ValidDocument, lessonSchema } from './schema.ts';
@@ -134,7 +135,7 @@ export function parseWithDocument(written: string, { builtIn = false, seed = 0 }
   const ids = builtIn ? [data.id] : hashesOf(value, source).map((hash) => `${data.id}.${hash}`);
   const [id = '', ...aliases] = ids.map((each) => variantId(each, data.variables ? seed : 0));
   const lesson = lessonOf(data, { id, aliases, source, builtIn });
-  const issues = referenceIssues(lesson, (path) => Array.isArray(valueAt(data, path)));
+  const issues = referenceIssues(lesson, data.setup?.length ?? 0, (path) => Array.isArray(valueAt(data, path)));
   if (issues.length > 0) throw errorOf(issues);
   return { lesson, document: data };
 }
@@ -142,9 +143,9 @@ export function parseWithDocument(written: string, { builtIn = false, seed = 0 }
 /** Parses and validates a lesson. Throws LessonError. */
 export const parseLesson = (written: string, options?: ParseOptions): Lesson => parseWithDocument(written, options).lesson;
 
-/** Downloads what `parseLesson` may need for a lesson that is not built in: RE2 to check its patterns, and the files that it can include. */
+/** Downloads what `parseLesson` may need for a lesson that is not built in: RE2 to check its patterns, the files that it can include, and the site. */
 export async function loadParserParts(): Promise<void> {
-  await Promise.all([re2.load(), includes.load()]);
+  await Promise.all([re2.load(), includes.load(), manifestEdits.load(), siteLessons.load()]);
 }
 
 /** Reads a lesson's file, in the page and in `wheelhouse check`. Returns undefined if it is not text, and throws like `parseLesson`. */

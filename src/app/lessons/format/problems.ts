@@ -34,6 +34,8 @@ export type ProblemCode =
   | 'step'
   | 'noFile'
   | 'noText'
+  | 'noObject'
+  | 'objectKey'
   | 'needsAbove'
   | 'noRightOption'
   | 'fewOptions';

@@ -1,13 +1,17 @@
 // Checks that actions refer only to files and texts that exist at that point in the lesson, which the schema cannot express.
 import type { FileText } from '#protocol/index.ts';
-import { type Act, type Lesson, experimentsOf, filesAfter } from '../lesson.ts';
+import { type Act, type Lesson, appliedFile, experimentsOf, filesAfter } from '../lesson.ts';
 import { eventActsOf } from '../events/events.ts';
 import { splitCommand } from '#app/state/command-line.ts';
+import { manifestEdits } from './lazy-edits.ts';
 import type { FieldIssue } from './problems.ts';
 
 function actIssue(act: Act, files: readonly FileText[], path: FieldIssue['path']): FieldIssue | undefined {
   if ('input' in act) return undefined;
   if ('command' in act) {
+    const unknown = act.appended?.find(({ name }) => !files.some((file) => file.name === name));
+    if (unknown) return { path: [...path, 'append'], code: 'noFile', params: { name: unknown.name } };
+
     const split = splitCommand(act.command);
     const name = typeof split === 'string' ? undefined : split.stdin;
     const exists = name === undefined || [...files, ...(act.files ?? [])].some((file) => file.name === name);
@@ -20,7 +24,11 @@ function actIssue(act: Act, files: readonly FileText[], path: FieldIssue['path']
     if (!text.includes(from)) return { path: [...path, 'replace', index, 'from'], code: 'noText', params: { name: act.apply } };
     text = text.replace(from, () => to);
   }
-  return undefined;
+  if (!act.edits?.set) return undefined;
+
+  const documents = manifestEdits.get().readManifest(appliedFile(act, files)?.text ?? '');
+  const object = Object.keys(act.edits.set).find((wanted) => !documents.some(({ key }) => key === wanted));
+  return object === undefined ? undefined : { path: [...path, 'set', object], code: 'noObject', params: { name: act.apply, object } };
 }
 
 function duplicates(names: readonly string[], path: FieldIssue['path']): readonly FieldIssue[] {
@@ -29,13 +37,13 @@ function duplicates(names: readonly string[], path: FieldIssue['path']): readonl
   );
 }
 
-/** `isList` says whether the field at a path was written as a list. */
-export function referenceIssues(lesson: Lesson, isList: (path: FieldIssue['path']) => boolean): readonly FieldIssue[] {
+/** `setupLength` counts the actions in the file's `setup`. `isList` says whether the field at a path was written as a list. */
+export function referenceIssues(lesson: Lesson, setupLength: number, isList: (path: FieldIssue['path']) => boolean): readonly FieldIssue[] {
   const namesOf = (list: readonly { readonly name: string }[]): readonly string[] => list.map(({ name }) => name);
   const issues = [
     ...duplicates(namesOf(lesson.files), ['files']),
     ...duplicates(namesOf(lesson.config.nodes), ['cluster', 'nodes']),
-    ...lesson.before.flatMap((act, index) => actIssue(act, lesson.files, ['setup', index]) ?? []),
+    ...lesson.before.slice(lesson.before.length - setupLength).flatMap((act, index) => actIssue(act, lesson.files, ['setup', index]) ?? []),
   ];
   /** Reports the issues of a sequence of actions, and returns the files after them. */
   const check = (acts: readonly Act[], start: readonly FileText[], path: FieldIssue['path']): readonly FileText[] =>

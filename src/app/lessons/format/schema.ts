@@ -8,6 +8,7 @@ import { EXPLORER_PANELS, INSPECTOR_TABS } from '#app/state/selection.ts';
 import { entriesOf } from '../goals/goal.ts';
 import { CONTROLS } from '../lesson.ts';
 import { NODE_DETAILS } from '../node-details.ts';
+import { STAGE_NAMES } from '../site/site.ts';
 import { command, fault, machine, oneOf, onlyWith, report, scalar, someOf, word } from './fields.ts';
 import { goalSchema } from './goal-schema.ts';
 import { requestSchema } from './request.ts';
@@ -117,6 +118,25 @@ const file = z
   .superRefine(oneOf('text', 'include'))
   .superRefine(onlyWith('name', 'text'));
 
+const objectKey = z.string().regex(/^[A-Z]\w*\/[a-z0-9.-]+$/, 'objectKey');
+
+const manifestEdits = {
+  remove: z.array(objectKey).max(20).optional().describe('Objects to take out of the file, such as Pod/web.'),
+  add: z.string().optional().describe('Objects to add to the file. Each replaces the one of its kind and name.'),
+  set: z.record(objectKey, z.record(word, z.unknown())).optional().describe('New values by object and field. null removes a field.'),
+};
+
+const site = z
+  .union([
+    z.enum(STAGE_NAMES),
+    z.strictObject({
+      stage: z.enum(STAGE_NAMES),
+      fixed: z.record(objectKey, z.array(word)).optional().describe('The fields that start with their standard values, by object.'),
+      edit: z.strictObject(manifestEdits).optional().describe('Changes the editor’s site.yaml, and is not applied.'),
+    }),
+  ])
+  .describe('The lesson starts with the course’s site at this stage.');
+
 const action = z
   .strictObject({
     run: command.optional(),
@@ -130,6 +150,8 @@ const action = z
       .array(z.strictObject({ from: z.string().min(1), to: z.string() }))
       .max(20)
       .optional(),
+    ...manifestEdits,
+    append: z.record(fileName, z.string()).optional().describe('Lines to add to the ends of files before the command runs.'),
     request: requestSchema.optional(),
     fault: fault.optional(),
     visitors: z
@@ -151,8 +173,8 @@ const action = z
     seat: seatActionSchema.optional(),
   })
   .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request', 'visit', 'keepReloading', 'seat'))
-  .superRefine(onlyWith('run', 'files'))
-  .superRefine(onlyWith('apply', 'text', 'replace'))
+  .superRefine(onlyWith('run', 'files', 'append'))
+  .superRefine(onlyWith('apply', 'text', 'replace', 'remove', 'add', 'set'))
   .meta({ id: 'action' });
 
 const taskEvent = action.safeExtend({ says: text.optional().describe('Shown below the task once the event has happened.') });
@@ -317,6 +339,7 @@ export const lessonSchema = z
       .describe(
         'Whether the Node view draws the host’s processes, the PIDs and the image cache. By default it does if the lesson opens it.',
       ),
+    site: site.optional(),
     files: z.array(file).max(20).optional(),
     setup: z.array(action).max(60).optional(),
     tasks: z.array(task).min(1).max(50),

@@ -60,7 +60,7 @@ function changedFiles(act: Act, { files }: Pick<Lesson, 'files'>): readonly stri
 
 /** Returns the files that the student must edit before an action. A command also carries the edits of earlier tasks, so the text decides. */
 export function filesToEdit({ kind, act }: TaskAction, { ask }: Task, lesson: Pick<Lesson, 'files'>): readonly string[] {
-  if (act && 'apply' in act) return act.text !== undefined || act.changes ? [act.apply] : [];
+  if (act && 'apply' in act) return act.text !== undefined || act.changes || act.edits ? [act.apply] : [];
   return act && kind === 'run' ? changedFiles(act, lesson).filter((name) => ask.en.includes(name)) : [];
 }
 

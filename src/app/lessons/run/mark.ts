@@ -7,7 +7,7 @@ import { areEventsGenuine } from '../events/genuine.ts';
 import { contextOf } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type ActionTask, type Lesson, inputOf } from '../lesson.ts';
-import { inputWithoutSiteWords } from '../site-words.ts';
+import { withoutReleasedWords } from '../site/released-words.ts';
 import { type ClusterDriver, settle } from '#app/state/driver.ts';
 import { sortedJson } from '#lib/base/sorted-json.ts';
 import { anchorProgress, locateRecords } from '#app/state/clusters/solved-moments.ts';
@@ -48,7 +48,7 @@ function isLessonCluster(config: WorldConfig, wanted: WorldConfig): boolean {
   return sortedJson(config.nodes) === sortedJson(wanted.nodes) && [...Object.keys(config.options), ...added].every(isWanted);
 }
 
-const inputText = (input: UserInput | undefined): string => sortedJson(input && inputWithoutSiteWords(input));
+const inputText = (input: UserInput | undefined): string => sortedJson(input && withoutReleasedWords(input));
 
 function matches(lesson: Lesson, { config, inputs }: SavedSession): boolean {
   return (

@@ -1,4 +1,4 @@
-import type { SavedSession } from '#protocol/index.ts';
+import type { FileText, SavedSession } from '#protocol/index.ts';
 
 export interface Moment {
   readonly position: number;
@@ -39,6 +39,13 @@ export interface Assigned {
   readonly hides?: 'solution' | 'help';
 }
 
+/** The student's site, as a lesson of the core path starts from it or leaves it. */
+export interface SiteStart {
+  readonly words: string;
+  readonly nodePort: number;
+  readonly files: readonly FileText[];
+}
+
 export interface LessonProgress {
   readonly id: string;
   /** The revision of a built-in lesson; 1 if it is missing. */
@@ -47,6 +54,8 @@ export interface LessonProgress {
   readonly task: number;
   /** The YAML of a lesson that is not built in. */
   readonly source?: string;
+  /** The student's own site, if the lesson started from that and not from the standard one. */
+  readonly site?: SiteStart;
   /** Indexed by task. */
   readonly records?: readonly TaskRecord[];
   /** Set if the lesson was started from an assignment. Session and progress files keep it, but attempts, hand-ins and links do not. */

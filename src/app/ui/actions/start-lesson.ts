@@ -6,7 +6,6 @@ import { type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import { fileNamedIn, firstFileOf, firstLineOf } from '#app/lessons/main-button/task-file.ts';
 import { latestLessonFor, lessonFor, loadLatest, loadLessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { begin, followClusterLesson, isFinished, lastCluster, next, noteEdit, setEditorFiles } from '#app/lessons/player.ts';
-import { keepSiteWords, withSiteWords } from '#app/lessons/site-words.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { LAST_STEP_KEY } from '#app/lessons/stored-progress.ts';
 import type { Assigned, ClusterInfo, LessonProgress } from '#app/state/clusters/cluster.ts';
@@ -58,8 +57,7 @@ function freeUpName(name: string, id: string): void {
 /**
  * Opens a lesson's file. If the user edited it earlier, `keepEdits` opens their version. Otherwise their version moves to a separate file.
  */
-function openLessonFile(lesson: Lesson, { name, text: given }: FileText, keepEdits: boolean): void {
-  const text = withSiteWords(given);
+function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boolean): void {
   const id = fileIdOf(lesson, name);
   const earlier = fileWithId(id);
   if (earlier && (keepEdits || isLessonText(lesson, name, earlier.text))) {
@@ -271,11 +269,7 @@ export async function startBuiltInLesson(id: string): Promise<void> {
 export function goOn(): void {
   next();
   const { lesson, at } = useLesson.getState();
-  if (!lesson) return;
-
-  const applied = useWorld.getState().model.inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []));
-  if (at === 1) keepSiteWords(lesson, applied.slice(-1));
-  showTaskFile(lesson, at);
+  if (lesson) showTaskFile(lesson, at);
 }
 
 export async function leaveLesson(): Promise<void> {

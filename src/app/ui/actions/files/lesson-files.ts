@@ -1,15 +1,12 @@
 // Decides which stored files belong to a lesson: when it is left, when files are imported, and in the storage of earlier releases.
 import { type Lesson, filesBefore } from '#app/lessons/lesson.ts';
-import { hasSameTextAsLesson } from '#app/lessons/site-words.ts';
 import { type SavedFile, lessonFileId } from '#app/state/files/saved-files.ts';
 import { randomId, readStored, writeStored } from '#app/state/storage.ts';
 import { type EditorFile, allFiles, filesBeside, flushEdits, freeName, isNumberedCopy, setAllFiles } from './files.ts';
 
 /** Whether `text` is the lesson's own version of this file at any task. */
 export function isLessonText(lesson: Lesson, name: string, text: string): boolean {
-  return [...lesson.tasks, undefined].some((_task, at) =>
-    filesBefore(lesson, at).some((file) => file.name === name && hasSameTextAsLesson(text, file.text)),
-  );
+  return [...lesson.tasks, undefined].some((_task, at) => filesBefore(lesson, at).some((file) => file.name === name && file.text === text));
 }
 
 /** Returns the name under which a lesson gives the file with this id, if it does. */

@@ -4,7 +4,6 @@ import { useTranslation } from 'react-i18next';
 import { appliedBy } from '#app/lessons/feedback/actions.ts';
 import type { ActionTask, Look, Task } from '#app/lessons/lesson.ts';
 import { ownChanges } from '#app/lessons/progress.ts';
-import { hasSameTextAsLesson } from '#app/lessons/site-words.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { isQuiet } from '#protocol/index.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -56,8 +55,7 @@ export function UnappliedNote({ task }: { readonly task: ActionTask }): React.Re
   const inputs = useWorld(({ model }) => model.inputs);
   const name = useFiles(({ files }) => {
     const known = [...(originals ?? []), ...inputs.flatMap(({ input }) => appliedBy(input) ?? [])];
-    const isEdited = (file: (typeof files)[number]): boolean =>
-      !hasSameTextAsLesson(file.text, known.findLast((each) => each.name === file.name)?.text);
+    const isEdited = (file: (typeof files)[number]): boolean => file.text !== known.findLast((each) => each.name === file.name)?.text;
     return files.find((file) => task.solution.some((act) => 'apply' in act && act.apply === file.name) && isEdited(file))?.name;
   });
   return (

@@ -5,7 +5,6 @@ import { hasCondition } from '#app/lessons/goals/goal.ts';
 import { type Lesson, type Task, writtenFiles } from '#app/lessons/lesson.ts';
 import { actionToRepeat, nextAction } from '#app/lessons/main-button/next-action.ts';
 import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
-import { hasSameTextAsLesson } from '#app/lessons/site-words.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -45,7 +44,7 @@ function useEditedAction(actions: readonly TaskAction[], lesson: Lesson): TaskAc
   return useFiles(({ files }) => {
     const sent = [...lesson.files, ...inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []))];
     const isEdited = ({ name }: { readonly name: string }): boolean =>
-      files.some((file) => file.name === name && !hasSameTextAsLesson(file.text, sent.findLast((each) => each.name === name)?.text));
+      files.some((file) => file.name === name && file.text !== sent.findLast((each) => each.name === name)?.text);
     return actions.find(({ kind, act }) => kind !== 'type' && act && writtenFiles(act, lesson.files).some(isEdited));
   });
 }

@@ -1,0 +1,30 @@
+// The student's site, which the lessons of the core path hand on to each other. This file has what needs no YAML parser.
+import type { SiteStart } from '#app/state/clusters/cluster.ts';
+
+/** The states of the site, in order. `none` is the state before its first lesson. */
+export const STAGE_NAMES = [
+  'none',
+  'pod',
+  'deployment',
+  'service',
+  'page',
+  'image',
+  'requests',
+  'settings',
+  'address',
+  'release',
+  'uploads',
+] as const;
+
+export type StageName = (typeof STAGE_NAMES)[number];
+
+export const MANIFEST = 'site.yaml';
+export const PAGE = 'index.html';
+
+export type SiteChoices = Pick<SiteStart, 'words' | 'nodePort'>;
+
+export const DEFAULT_CHOICES: SiteChoices = { words: 'Hello from my site', nodePort: 30_080 };
+
+export const isAtLeast = (stage: StageName, other: StageName): boolean => STAGE_NAMES.indexOf(stage) >= STAGE_NAMES.indexOf(other);
+
+export const hasVisitors = (stage: StageName): boolean => isAtLeast(stage, 'service');

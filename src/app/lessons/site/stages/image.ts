@@ -1,0 +1,31 @@
+import { SITE_CONTAINER, type Stage } from '../stage.ts';
+
+const IMAGE = 'student/site:v1';
+
+export const image: Stage = {
+  need: { en: 'your page in an image of its own', 'zh-CN': '网页已经打包成镜像' },
+  image: IMAGE,
+  manifest: {
+    set: {
+      'Deployment/site': { [`${SITE_CONTAINER}.image`]: IMAGE, [`${SITE_CONTAINER}.env`]: null },
+      'Service/site': { 'spec.ports[0].targetPort': 80 },
+    },
+  },
+  files: [
+    {
+      name: 'Dockerfile',
+      text: `FROM nginx:1.27
+ENV PRICE=10
+COPY index.html start.sh /
+CMD ["sh", "/start.sh"]
+`,
+    },
+    {
+      name: 'start.sh',
+      text: `#!/bin/sh
+envsubst '$PRICE' < /index.html > /usr/share/nginx/html/index.html
+exec nginx -g 'daemon off;'
+`,
+    },
+  ],
+};

@@ -1,0 +1,9 @@
+import { SITE_CONTAINER, type Stage, isBetween } from '../stage.ts';
+
+export const requests: Stage = {
+  need: { en: 'three replicas of your site, with requests', 'zh-CN': '网站有三个副本，并且设置了资源请求' },
+  manifest: {
+    set: { 'Deployment/site': { 'spec.replicas': 3, [`${SITE_CONTAINER}.resources.requests`]: { cpu: '100m', memory: '64Mi' } } },
+  },
+  free: [{ object: 'Deployment/site', path: 'spec.replicas', accepts: isBetween(3, 4) }],
+};
