@@ -64,6 +64,8 @@ export interface SavedSheet {
   readonly text: string;
   /** The chapter on screen. */
   readonly chapter: number;
+  /** The page of a slide that has several, counted from 0. */
+  readonly page?: number | undefined;
   /** The step that the clicker runs next. */
   readonly next: number;
   /** The steps that have been run, in order, each with the cluster's clock just before it. */
@@ -72,6 +74,17 @@ export interface SavedSheet {
   readonly written: readonly number[];
   /** Absent in a sheet of release 1.4.0, whose steps are those that its reader found. */
   readonly reading?: SheetReading | undefined;
+  /** The pictures that the text names and that came with it. */
+  readonly pictures?: readonly SheetPicture[] | undefined;
+}
+
+/** It has either `data` or a `problem`. */
+export interface SheetPicture {
+  /** The path by which the text names it. */
+  readonly source: string;
+  /** A data URL in base64. */
+  readonly data?: string;
+  readonly problem?: 'unreadable' | 'tooLarge' | 'leftOut';
 }
 
 /** How a sheet's text is read into steps. The text itself is never changed. */

@@ -1,4 +1,6 @@
 // A sheet is somebody's own lab or slides in Markdown. Each line of its code is a command, a file, output, or not used.
+import type { Deck } from './read/dialects/slides.ts';
+import type { Source } from './read/source.ts';
 
 export interface Prose {
   readonly kind: 'prose';
@@ -93,12 +95,15 @@ export interface SheetChapter {
   /** The heading's level; 0 if the chapter has no heading of its own, like a further slide about the same subject. */
   readonly level: number;
   readonly parts: readonly (Prose | Listing | Unused | Step)[];
+  /** Its lines as the author wrote them. The reader of release 1.4.0 does not keep them. */
+  readonly source?: Source;
 }
 
 export interface Sheet {
   readonly title: string;
   readonly chapters: readonly SheetChapter[];
   readonly steps: readonly Step[];
+  readonly deck?: Deck;
 }
 
 export type SheetProblem = 'tooLong' | 'tooManyParts';

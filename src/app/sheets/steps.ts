@@ -1,9 +1,10 @@
 // The order of a sheet's steps, which the page and the rehearsal share.
 import type { SavedSheet } from '#protocol/index.ts';
 import type { Sheet, Step } from './sheet.ts';
+import { slideAt } from './slides/slide.ts';
 
-/** The place of the clicker: the chapter on screen, and the index of the step that it runs next. */
-export type Position = Pick<SavedSheet, 'chapter' | 'next'>;
+/** The place of the clicker: the chapter on screen, the page of its slide, and the index of the step that it runs next. */
+export type Position = Pick<SavedSheet, 'chapter' | 'page' | 'next'>;
 
 /** Lists the chapters at which the clicker stops. A heading with nothing but further headings below it is passed over. */
 export const shownChapters = ({ chapters }: Sheet): readonly number[] =>
@@ -16,38 +17,57 @@ export function chapterAt(sheet: Sheet, { chapter }: Position): number {
 }
 
 export function startOfChapter({ steps }: Sheet, chapter: number): Position {
-  return { chapter, next: steps.find((step) => step.chapter >= chapter)?.index ?? steps.length };
+  return { chapter, page: undefined, next: steps.find((step) => step.chapter >= chapter)?.index ?? steps.length };
 }
 
-export type Move = { readonly step: Step } | { readonly chapter: number };
+export type Move = { readonly step: Step } | Position;
 
-/** Returns the move of PageDown, or undefined at the sheet's end. */
+/** Returns the page on screen, counted from 0, or undefined if the chapter is no slide. */
+export function pageAt(sheet: Sheet, position: Position): number | undefined {
+  const slide = slideAt(sheet, chapterAt(sheet, position));
+  return slide && Math.min(position.page ?? 0, slide.pages.length - 1);
+}
+
+const lastPageOf = (sheet: Sheet, chapter: number): number => (slideAt(sheet, chapter)?.pages.length ?? 1) - 1;
+
+/** Returns the move of PageDown, or undefined at the sheet's end. A slide shows its files as code, so they take no press of their own. */
 export function moveAfter(sheet: Sheet, position: Position): Move | undefined {
-  const [step, current] = [sheet.steps[position.next], chapterAt(sheet, position)];
-  if (step && step.chapter <= current) return { step };
+  const [step, current, page] = [sheet.steps[position.next], chapterAt(sheet, position), pageAt(sheet, position)];
+  if (page === undefined && step && step.chapter <= current) return { step };
+  if (page !== undefined && page < lastPageOf(sheet, current)) return { chapter: current, page: page + 1, next: position.next };
 
   const chapter = shownChapters(sheet).find((index) => index > current);
-  return chapter === undefined ? undefined : { chapter };
+  if (chapter === undefined) return undefined;
+  return { chapter, page: undefined, next: Math.max(position.next, startOfChapter(sheet, chapter).next) };
 }
 
-/** Returns the step that PageUp takes back, or the chapter that it returns to. Undefined at the sheet's start. */
+/** Returns the step that PageUp takes back, or the place that it returns to. Undefined at the sheet's start. */
 export function moveBefore(sheet: Sheet, position: Position): Move | undefined {
-  const [step, current] = [sheet.steps[position.next - 1], chapterAt(sheet, position)];
-  if (step && step.chapter >= current) return { step };
+  const [step, current, page] = [sheet.steps[position.next - 1], chapterAt(sheet, position), pageAt(sheet, position)];
+  if (page === undefined && step && step.chapter >= current) return { step };
+  if (page !== undefined && page > 0) return { chapter: current, page: page - 1, next: position.next };
 
   const chapter = shownChapters(sheet).findLast((index) => index < current);
-  return chapter === undefined ? undefined : { chapter };
+  if (chapter === undefined) return undefined;
+
+  const next = step?.chapter === current ? startOfChapter(sheet, current).next : position.next;
+  return { chapter, page: lastPageOf(sheet, chapter) || undefined, next };
 }
 
-type Progress = Pick<SavedSheet, 'next' | 'runs' | 'written'>;
+type Progress = Pick<SavedSheet, 'chapter' | 'next' | 'runs' | 'written'>;
 
 /** Counts the reader's progress again, after a correction has added or removed steps. */
-export function renumbered({ next, runs, written }: Progress, before: Sheet, after: Sheet): Progress {
+export function renumbered({ chapter, next, runs, written }: Progress, before: Sheet, after: Sheet): Progress {
   const indexes = new Map(after.steps.map(({ id, index }) => [id, index]));
   const indexOf = (step: number): number | undefined => indexes.get(before.steps[step]?.id ?? '');
   const lastPassed = before.steps.slice(0, next).findLast(({ index }) => indexOf(index) !== undefined);
 
+  // A slide that gains or loses its only command may be divided into other chapters.
+  const line = before.chapters[chapter]?.source?.[0]?.line ?? 0;
+  const sameChapter = after.chapters.findLastIndex(({ source }) => (source?.[0]?.line ?? Infinity) <= line);
+
   return {
+    chapter: Math.max(0, sameChapter),
     next: lastPassed ? (indexOf(lastPassed.index) ?? 0) + 1 : 0,
     // The first run also tells where the sheet's own commands begin, so it stays without its step.
     runs: runs.flatMap(({ step, atUs }, place) => {

@@ -18,9 +18,10 @@ export function changeSheet(change: Partial<Omit<SavedSheet, 'name' | 'text'>>):
   useSheet.setState(({ saved }) => ({ saved: saved && { ...saved, ...change } }));
 }
 
-export const unplayedSheet = (sheet: Pick<SavedSheet, 'name' | 'text' | 'reading'>): SavedSheet => ({
+export const unplayedSheet = (sheet: Pick<SavedSheet, 'name' | 'text' | 'reading' | 'pictures'>): SavedSheet => ({
   ...sheet,
   chapter: 0,
+  page: undefined,
   next: 0,
   runs: [],
   written: [],

@@ -22,6 +22,7 @@ export default {
     again: 'Vote again',
     firstVote: 'First vote',
   },
+  unblank: 'The screen is blank. Show it again',
   otherValues: 'Try other values',
   deeper: 'Go deeper: {{name}}',
   lecture: {

@@ -41,6 +41,8 @@ export default {
   end: 'To the latest moment',
   nextStop: 'Play the next step',
   previousStop: 'Back to the previous step',
+  fullScreen: 'Full screen, while presenting',
+  blank: 'Blank the screen, while presenting',
   returnToDemo: 'Return to the prepared demo',
   spotlight: 'Spotlight on the selection',
   voteAgain: 'Vote again after a discussion',

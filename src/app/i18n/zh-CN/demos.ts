@@ -16,6 +16,7 @@ export default {
   leave: '退出演示',
   previous: '上一步（PageUp）',
   hands: { label: '举手表决', hint: '录入举手人数：如 {{example}}', right: '实际结果', again: '再次投票', firstVote: '第一次投票' },
+  unblank: '屏幕已变黑。恢复显示',
   otherValues: '换几个值试试',
   deeper: '深入了解：{{name}}',
   lecture: {

@@ -34,6 +34,8 @@ export default {
   end: '到最新时刻',
   nextStop: '播放下一步',
   previousStop: '回到上一步',
+  fullScreen: '投影时进入全屏',
+  blank: '投影时让屏幕变黑',
   returnToDemo: '回到备好的演示',
   spotlight: '用聚光灯放大所选部分',
   voteAgain: '讨论后再次投票',

@@ -24,6 +24,8 @@ export interface HeadingBlock {
   readonly kind: 'heading';
   readonly level: number;
   readonly title: string;
+  /** Counted from 1. */
+  readonly line: number;
 }
 
 export interface ProseBlock {
@@ -81,9 +83,9 @@ function codeBlocks(node: Code, lines: Source, isFenced: boolean, depth: number)
   return codeBlockOf(content, info, isFenced && lines.some(({ isMarked }) => isMarked));
 }
 
-function headingOf(node: Heading | ThematicBreak): HeadingBlock {
-  if (node.type === 'thematicBreak') return { kind: 'heading', level: 0, title: '' };
-  return { kind: 'heading', level: node.depth, title: node.children.map((child) => ('value' in child ? child.value : '')).join('') };
+function headingOf(node: Heading | ThematicBreak, line: number): HeadingBlock {
+  if (node.type === 'thematicBreak') return { kind: 'heading', level: 0, title: '', line };
+  return { kind: 'heading', level: node.depth, title: node.children.map((child) => ('value' in child ? child.value : '')).join(''), line };
 }
 
 const proseBlocks = (lines: Source): readonly ProseBlock[] => (lines.length === 0 ? [] : [{ kind: 'prose', lines }]);
@@ -101,7 +103,8 @@ function parsedBlocks(source: Source, depth: number): readonly Block[] {
     const isFenced = markdown.startsWith('```', start.offset) || markdown.startsWith('~~~', start.offset);
 
     blocks.push(proseBlocks(source.slice(next, start.line - 1)));
-    blocks.push(node.type === 'code' ? codeBlocks(node, source.slice(start.line - 1, end.line), isFenced, depth) : [headingOf(node)]);
+    const lines = source.slice(start.line - 1, end.line);
+    blocks.push(node.type === 'code' ? codeBlocks(node, lines, isFenced, depth) : [headingOf(node, lines[0]?.line ?? 0)]);
     next = end.line;
   }
   return [...blocks.flat(), ...proseBlocks(source.slice(next))];

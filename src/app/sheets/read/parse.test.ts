@@ -515,8 +515,13 @@ describe('a correction', () => {
   });
 
   test('keeps the reader’s progress with the steps that were run', () => {
-    const progress = { next: 1, runs: [{ step: 0, atUs: 5 }], written: [] };
-    expect(renumbered(progress, read(lines), read(lines, ['1']))).toEqual({ next: 2, runs: [{ step: 1, atUs: 5 }], written: [] });
+    const progress = { chapter: 0, next: 1, runs: [{ step: 0, atUs: 5 }], written: [] };
+    expect(renumbered(progress, read(lines), read(lines, ['1']))).toEqual({
+      chapter: 0,
+      next: 2,
+      runs: [{ step: 1, atUs: 5 }],
+      written: [],
+    });
     expect(renumbered(progress, read(lines), read(lines, ['3']))).toMatchObject({ next: 0, runs: [{ atUs: 5 }] });
   });
 });
@@ -529,9 +534,7 @@ describe('chapters', () => {
     expect(chapters.map((chapter) => [chapter.level, chapter.title, chapter.parts.length])).toEqual([
       [0, 'Pods', 1],
       [2, 'The first pod', 1],
-      [0, 'The first pod', 1],
-      [1, '二、服务', 0],
-      [3, '删除', 1],
+      [1, '二、服务', 3],
     ]);
   });
 

@@ -7,14 +7,15 @@
 // Measure the reader on public beginners' sheets that are chosen before they are tried. Count the commands that were run although the
 // author did not mean them, the parts that were dropped without being listed, and the steps that failed because of the reader.
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
-import type { Command, Sheet, SheetChapter, SheetProblem, Step } from '../sheet.ts';
+import type { Command, Sheet, SheetProblem } from '../sheet.ts';
 import { withApplyOffers } from './applies.ts';
 import { type Block, type CodeBlock, blocksOf } from './blocks.ts';
 import { withCautions, withLaterWarnings } from './cautions.ts';
+import { type Document, sheetOf, withWholeSlides } from './chapters.ts';
 import { looksPrinted } from './command-lines.ts';
 import { withCorrections } from './corrections.ts';
 import { toCommonMark } from './dialects/index.ts';
-import { frontMatterTitle } from './dialects/slides.ts';
+import { deckOf, frontMatterTitle, withoutFrontMatter } from './dialects/slides.ts';
 import type { DialectRules } from './dialects/tabs.ts';
 import { type Code, type Draft, announcesOutput, beyondProse, leadOf, partsAfter, partsBefore } from './drafts.ts';
 import { withEdits } from './edits.ts';
@@ -42,6 +43,8 @@ export interface Rules extends DialectRules {
   readonly setAside: (parts: readonly Draft[]) => readonly Draft[];
   /** Adds the steps that only a sentence gives. */
   readonly addImplied: (parts: readonly ClassedDraft[]) => readonly ClassedDraft[];
+  /** Moves the headings at which chapters begin. The steps stay as they are. */
+  readonly arrangeChapters: (parts: readonly ClassedDraft[], document: Document) => readonly ClassedDraft[];
 }
 
 export const CURRENT_RULES: Rules = {
@@ -50,6 +53,7 @@ export const CURRENT_RULES: Rules = {
   inlineCommands: instructedCommands,
   setAside: (parts) => withOneSystem(withoutPatterns(parts)),
   addImplied: withProseSteps,
+  arrangeChapters: withWholeSlides,
 };
 
 /** Whether a block is the text of a script, which the reader saves and does not type. */
@@ -109,32 +113,6 @@ function printedFor(command: Command, parts: readonly ClassedDraft[], index: num
 const withPrinted = (parts: readonly ClassedDraft[]): readonly ClassedDraft[] =>
   parts.map((part, index) => (part.kind === 'command' ? { ...part, printed: printedFor(part, parts, index) } : part));
 
-/** A separator begins a chapter with the same title, unless a heading follows it. */
-function sheetOf(parts: readonly ClassedDraft[], title: string): Sheet {
-  type OpenChapter = SheetChapter & { readonly parts: SheetChapter['parts'][number][] };
-  const chapters: OpenChapter[] = [];
-  const steps: Step[] = [];
-  let chapter: OpenChapter | undefined;
-
-  for (const part of parts) {
-    if (part.kind === 'heading') {
-      if (part.level > 0) chapters.push((chapter = { title: part.title, level: part.level, parts: [] }));
-      else if (chapter?.parts.length) chapter = undefined;
-      continue;
-    }
-
-    if (!chapter) chapters.push((chapter = { title: chapters.at(-1)?.title ?? title, level: 0, parts: [] }));
-    if (part.kind === 'prose') chapter.parts.push({ kind: 'prose', markdown: part.markdown });
-    else if (part.kind === 'listing' || part.kind === 'unused') chapter.parts.push(part);
-    else {
-      const step = { ...part, index: steps.length, chapter: chapters.length - 1 };
-      steps.push(step);
-      chapter.parts.push(step);
-    }
-  }
-  return { title, chapters, steps };
-}
-
 /** `name` is the title of a sheet that has no other. `corrections` has the ids of the parts whose reading the user has reversed. */
 export function parseSheet(text: string, name: string, corrections: readonly string[] = [], rules = CURRENT_RULES): Sheet | SheetProblem {
   if (text.length > SHEET_LIMITS.characters) return 'tooLong';
@@ -150,5 +128,9 @@ export function parseSheet(text: string, name: string, corrections: readonly str
 
   const classed = rules.addImplied(withFiles(rules.setAside(withLaterWarnings(drafts))));
   const parts = withCorrections(withEdits(withApplyOffers(classed)), corrections);
-  return parts.length > 2 * SHEET_LIMITS.parts ? 'tooManyParts' : sheetOf(withPrinted(parts), title);
+  if (parts.length > 2 * SHEET_LIMITS.parts) return 'tooManyParts';
+
+  const hasSeparators = blocks.some((block) => block.kind === 'heading' && block.level === 0);
+  const document = { title, source: withoutFrontMatter(source), deck: deckOf(source, hasSeparators) };
+  return sheetOf(rules.arrangeChapters(withPrinted(parts), document), document);
 }

@@ -4,10 +4,13 @@ import type { Sheet, SheetProblem } from '../sheet.ts';
 import { CURRENT_RULES, type Rules, parseSheet } from './parse.ts';
 import { inlineCommands } from './prose.ts';
 
-/** Raise this with any change that gives a text other steps or other ids, and keep the rules of the last revision below. */
-export const CURRENT_REVISION = 2;
+/** Raise this with any change that gives a text other steps, ids or chapters, and keep the rules of the last revision below. */
+export const CURRENT_REVISION = 3;
+
+const SECOND_RULES: Rules = { ...CURRENT_RULES, arrangeChapters: (parts) => parts };
 
 const FIRST_RULES: Rules = {
+  ...SECOND_RULES,
   readsTabOptions: false,
   respell: (block) => block,
   inlineCommands,
@@ -15,7 +18,9 @@ const FIRST_RULES: Rules = {
   addImplied: (parts) => parts,
 };
 
+const EARLIER_RULES: Partial<Record<number, Rules>> = { 1: FIRST_RULES, 2: SECOND_RULES };
+
 export function parseSavedSheet(text: string, name: string, reading: NonNullable<SavedSheet['reading']>): Sheet | SheetProblem {
   const { revision = 1, corrections } = reading;
-  return parseSheet(text, name, corrections, revision === 1 ? FIRST_RULES : CURRENT_RULES);
+  return parseSheet(text, name, corrections, EARLIER_RULES[revision] ?? CURRENT_RULES);
 }

@@ -213,8 +213,21 @@ export function showTerminalBeside(): void {
   if (currentActivity() !== 'presenting' && !isBrowserShown()) setTerminalOpen(true);
 }
 
+let putCoverAside: (() => void) | undefined;
+
+/** Notes that a slide lies over the tools, and has to make way when one is called up. Returns a function that ends this. */
+export function coverTools(putAside: () => void): () => void {
+  putCoverAside = putAside;
+  return () => (putCoverAside = undefined);
+}
+
 /** Calls up a tool, or puts it away if it is on screen. */
 export function toggleTool(wanted: Tool): void {
+  if (putCoverAside) {
+    putCoverAside();
+    foldEditor(true);
+  }
+
   if (wanted === 'browser') return isBrowserShown() ? showBrowser(false) : focusBrowser();
   const { editorFolded, terminalOpen, browserOpen, tool } = useLayout.getState();
   const activity = currentActivity();

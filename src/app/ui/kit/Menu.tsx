@@ -1,5 +1,5 @@
 import { cloneElement, useState } from 'react';
-import type { ComponentProps, KeyboardEvent, ReactElement, ReactNode } from 'react';
+import type { ComponentProps, KeyboardEvent, ReactElement, ReactNode, SyntheticEvent } from 'react';
 import { useTranslation } from 'react-i18next';
 import { cx } from './classNames.ts';
 import { Icon, type IconName } from './Icon.tsx';
@@ -25,14 +25,18 @@ interface MenuProps {
 export function Menu({ trigger, align = 'start', children }: MenuProps): React.JSX.Element {
   const { t } = useTranslation('errors');
   const [isMade, setMade] = useState(false);
+  // A menu in a dialog would otherwise open behind it.
+  const [dialog, setDialog] = useState<Element | null>(null);
   if (!isMade) {
-    const make = (): void =>
+    const make = ({ currentTarget }: SyntheticEvent): void => {
+      setDialog(currentTarget.closest('[role=dialog]'));
       void radix.load().then(
         () => setMade(true),
         () => notify(t('notLoaded'), { kind: 'problem' }),
       );
+    };
     const onKeyDown = (event: KeyboardEvent): void => {
-      if (event.key === 'ArrowDown') make();
+      if (event.key === 'ArrowDown') make(event);
     };
     return cloneElement(trigger, { 'aria-haspopup': 'menu', 'aria-expanded': false, onClick: make, onKeyDown });
   }
@@ -40,7 +44,7 @@ export function Menu({ trigger, align = 'start', children }: MenuProps): React.J
   return (
     <Radix.Root modal={false} defaultOpen>
       <Radix.Trigger asChild>{trigger}</Radix.Trigger>
-      <Radix.Portal container={overlays()}>
+      <Radix.Portal container={dialog ?? overlays()}>
         <Radix.Content className={styles['menu']} align={align} sideOffset={6} collisionPadding={8} loop>
           {children}
         </Radix.Content>

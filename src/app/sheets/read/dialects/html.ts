@@ -20,8 +20,10 @@ function preformatted(lines: Source, tag: string): Source {
   return fence(`${language} ${name}`, lines.map(codeOf));
 }
 
+export const withPreformatted = (source: Source): Source =>
+  replaceEnclosed(source, { opening: /<pre\b[^<>]*>/i, closing: /<\/pre>/i }, preformatted);
+
 export function html(source: Source): Source {
-  const withCode = replaceEnclosed(source, { opening: /<pre\b[^<>]*>/i, closing: /<\/pre>/i }, preformatted);
-  const visible = withoutComments(withCode, { opening: /<!--/, closing: /-->/ });
+  const visible = withoutComments(withPreformatted(source), { opening: /<!--/, closing: /-->/ });
   return withoutComments(visible, { opening: /^\s{0,3}<(?:script|style)\b/i, closing: /<\/(?:script|style)>/i });
 }

@@ -27,4 +27,7 @@ const STEPS: readonly Conversion[] = [
   slides,
 ];
 
-export const toCommonMark: Conversion = (source, rules) => STEPS.reduce((lines, step) => step(lines, rules), source);
+/** A slide has its own `readHtml`, because it keeps its notes and its pictures. */
+export function toCommonMark(source: Source, rules: DialectRules, readHtml: Conversion = html): Source {
+  return STEPS.reduce((lines, step) => (step === html ? readHtml : step)(lines, rules), source);
+}

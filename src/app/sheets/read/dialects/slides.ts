@@ -21,6 +21,17 @@ export function frontMatterTitle(source: Source): string | undefined {
   return titles[0]?.trim().replaceAll(/^["']|["']$/g, '');
 }
 
+/** The tool that a sheet's slides were written for. A sheet without separators is no deck. */
+export type Deck = 'marp' | 'other' | 'none';
+
+/** With `headingDivider`, Marp begins a slide at each heading, as a lab's sections do. */
+export function deckOf(source: Source, hasSeparators: boolean): Deck {
+  const frontMatter = source.slice(0, frontMatterLength(source));
+  if (source.some(({ text }) => /^(?:<!-- *)?headingDivider *:/.test(text))) return 'none';
+  if (frontMatter.some(({ text }) => /^marp *: *true/.test(text))) return 'marp';
+  return hasSeparators ? 'other' : 'none';
+}
+
 export function slides(written: Source): Source {
   const source = mapText(written, (text) => text.replace(TIGHT_HEADING, '$1 '));
   // Where headings begin with `#`, three hyphens separate slides and underline nothing.

@@ -9,12 +9,13 @@ interface DemoPanels {
   /** `offer` is the list of demos beside an empty cluster, which leaves the page usable. */
   readonly dialog: 'offer' | 'chapters' | 'qr' | undefined;
   readonly spotlight: boolean;
+  readonly isBlank: boolean;
   readonly notesWindow: Window | undefined;
   /** The chapter's lines with the present values of its knobs. */
   readonly knobLines?: string | undefined;
 }
 
-export const useDemoPanels = create<DemoPanels>()(() => ({ dialog: undefined, spotlight: false, notesWindow: undefined }));
+export const useDemoPanels = create<DemoPanels>()(() => ({ dialog: undefined, spotlight: false, isBlank: false, notesWindow: undefined }));
 
 export function showDemoDialog(dialog: DemoPanels['dialog']): void {
   useDemoPanels.setState({ dialog });
@@ -22,6 +23,10 @@ export function showDemoDialog(dialog: DemoPanels['dialog']): void {
 
 export function showSpotlight(spotlight: boolean): void {
   useDemoPanels.setState({ spotlight });
+}
+
+export function blankScreen(isBlank: boolean): void {
+  useDemoPanels.setState({ isBlank });
 }
 
 export function showKnobLines(knobLines: string | undefined): void {

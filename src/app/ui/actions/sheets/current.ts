@@ -25,6 +25,8 @@ interface Playing {
   readonly opener: Step<Command> | undefined;
   /** The file or the edit that a presentation shows. */
   readonly shown: Step<SheetFile> | Step<Command> | undefined;
+  /** The lecturer has put the slide aside, to show the cluster behind it. */
+  readonly isSlideAside: boolean;
   /** The last command was started together with a change, so its story is that change's. */
   readonly isFollowingChange: boolean;
   /** The number of presses and clicks that have not been carried out. */
@@ -32,7 +34,15 @@ interface Playing {
   readonly isRehearsing: boolean;
 }
 
-const NOT_STARTED = { runs: {}, chosen: {}, opener: undefined, shown: undefined, isFollowingChange: false, isRehearsing: false } as const;
+const NOT_STARTED = {
+  runs: {},
+  chosen: {},
+  opener: undefined,
+  shown: undefined,
+  isSlideAside: false,
+  isFollowingChange: false,
+  isRehearsing: false,
+} as const;
 
 export const usePlaying = create<Playing>()(() => ({ ...NOT_STARTED, pendingMoves: 0 }));
 
@@ -41,6 +51,8 @@ export function changePlaying(change: Partial<Playing> | ((playing: Playing) => 
 }
 
 export const showRehearsal = (isRehearsing: boolean): void => changePlaying({ isRehearsing });
+
+export const putSlideAside = (isSlideAside: boolean): void => changePlaying({ isSlideAside });
 
 export function chooseSubstitute(from: string, choice: string): void {
   changePlaying(({ chosen }) => ({ chosen: { ...chosen, [from]: choice } }));
@@ -111,6 +123,7 @@ function begin(saved: SavedSheet | undefined): void {
 
 useSheet.subscribe(({ saved }, before) => {
   if (saved?.text !== before.saved?.text) begin(saved);
+  if (saved?.chapter !== before.saved?.chapter || saved?.page !== before.saved?.page) putSlideAside(false);
   void whenSheetRead();
 });
 if (useSheet.getState().saved) begin(useSheet.getState().saved);

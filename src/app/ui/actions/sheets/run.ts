@@ -36,7 +36,7 @@ import {
   useLog,
 } from '../terminal/log.ts';
 import { currentDirectory, interrupt, resolveMismatch, start, stop } from '../terminal/session.ts';
-import { type OpenSheet, changePlaying, currentSheet, usePlaying, whenSheetRead } from './current.ts';
+import { type OpenSheet, changePlaying, currentSheet, putSlideAside, usePlaying, whenSheetRead } from './current.ts';
 import { enqueueSheetMove } from './moves.ts';
 import { until } from './until.ts';
 
@@ -169,7 +169,7 @@ async function beginStep(open: OpenSheet, step: Step, chapter: number): Promise<
   writeFilesUpTo(open, step);
 
   const run = { step: step.index, atUs: useWorld.getState().model.nowUs };
-  changeSheet({ chapter, next: step.index + 1, runs: [...open.saved.runs, run] });
+  changeSheet({ chapter, page: undefined, next: step.index + 1, runs: [...open.saved.runs, run] });
   changePlaying({ shown: step.kind === 'file' || step.edit ? step : undefined });
   callUpTerminal();
   if (step.kind === 'file') return;
@@ -250,6 +250,8 @@ export async function hasSheetStop(direction: 'next' | 'previous'): Promise<bool
   if (!open) return false;
   if (direction === 'previous') return moveBefore(open.sheet, open.saved) !== undefined;
 
+  if (usePlaying.getState().isSlideAside) return true;
+
   const isBusy = useConsent.getState().questions.length > 0 || isPlayingChange(useWorld.getState());
   return isBusy || offeredMismatch(useLog.getState()) !== undefined || moveAfter(open.sheet, open.saved) !== undefined;
 }
@@ -262,6 +264,7 @@ export function nextSheetStop(): Promise<void> {
     const mismatch = offeredMismatch(useLog.getState());
     if (mismatch) return resolveMismatch(mismatch);
     if (isPlayingChange(useWorld.getState())) return finishLastCommand();
+    if (usePlaying.getState().isSlideAside) return putSlideAside(false);
 
     const move = moveAfter(open.sheet, open.saved);
     if (move && 'step' in move) return runStep(open, move.step);

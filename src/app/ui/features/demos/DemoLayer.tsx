@@ -2,6 +2,7 @@ import { useHasDemo } from '#app/state/demo.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { showDemoDialog, useDemoPanels } from '../../actions/demos/panels.ts';
+import { useActivity } from '../../actions/layout.ts';
 
 const DemoStrip = lazyComponent(async () => (await import('./DemoStrip.tsx')).DemoStrip);
 const SheetLayer = lazyComponent(async () => (await import('./sheets/SheetLayer.tsx')).SheetLayer, { preload: false });
@@ -10,6 +11,7 @@ const ChaptersDialog = lazyComponent(async () => (await import('./ChaptersDialog
 const QrDialog = lazyComponent(async () => (await import('./QrDialog.tsx')).QrDialog);
 const NotesWindow = lazyComponent(async () => (await import('./NotesWindow.tsx')).NotesWindow);
 const Spotlight = lazyComponent(async () => (await import('./Spotlight.tsx')).Spotlight);
+const Room = lazyComponent(async () => (await import('./Room.tsx')).Room, { preload: false });
 
 const close = (): void => showDemoDialog(undefined);
 
@@ -18,6 +20,7 @@ export function DemoLayer(): React.JSX.Element {
   const hasDemo = useHasDemo();
   const hasSheet = useHasSheet();
   const { dialog, spotlight, notesWindow } = useDemoPanels();
+  const isPresenting = useActivity() === 'presenting';
   return (
     <>
       {hasDemo && <DemoStrip />}
@@ -26,6 +29,7 @@ export function DemoLayer(): React.JSX.Element {
       {dialog === 'qr' && <QrDialog onClose={close} />}
       {notesWindow && <NotesWindow popup={notesWindow} />}
       {spotlight && <Spotlight />}
+      {isPresenting && <Room />}
     </>
   );
 }

@@ -10,7 +10,7 @@ import { type Cursor, stopAfter } from '#app/scenes/story/stops.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import { chapterName, demoText, useChapters, useCursor } from '../../actions/demos/chapters.ts';
-import { handleHandsKey } from './keys.ts';
+import { handleHandsKey, handleRoomKey } from './keys.ts';
 import { copyAppearance, watchWindow } from './notes-window.ts';
 import { NotesPage } from './NotesPage.tsx';
 import styles from './NotesWindow.module.css';
@@ -27,10 +27,14 @@ const SheetNotes = lazyComponent(async () => (await import('./sheets/SheetLayer.
 const KEYS = new Map([
   ['PageDown', nextStop],
   ['PageUp', previousStop],
+  ['ArrowRight', nextStop],
+  ['ArrowLeft', previousStop],
   ['r', returnToDemo],
 ]);
 
 function onKeyDown(event: KeyboardEvent): void {
+  if (handleRoomKey(event)) return;
+
   handleHandsKey(event);
   const action = event.ctrlKey || event.metaKey || event.altKey ? undefined : KEYS.get(event.key);
   if (!action) return;

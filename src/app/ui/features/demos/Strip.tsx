@@ -1,5 +1,5 @@
 // The bar above a presentation, whether that is a demo or a sheet.
-import type { ReactNode } from 'react';
+import { type ReactNode, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { leaveDemo } from '#app/state/clusters/open.ts';
 import { isEmbedded } from '#app/state/embed.ts';
@@ -9,6 +9,7 @@ import { Button, IconButton } from '../../kit/Button.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
 import '../../kit/texts/demos.ts';
 import { useRootFlag } from '../../kit/useRootFlag.ts';
+import { useSize } from '../../kit/useSize.ts';
 import styles from './DemoStrip.module.css';
 import { openNotesWindow } from './notes-window.ts';
 
@@ -24,8 +25,14 @@ function Buttons({ tools, hasPrevious, hasNext, nextLabel }: ButtonsProps): Reac
   const { t } = useTranslation('demos');
   const canLeave = usePreferences(({ presenter }) => !presenter) && !isEmbedded;
   const isInLecture = useLecture(({ lecture }) => lecture !== undefined) && !isEmbedded;
+
+  // On a slide, the top bar's buttons end where these begin.
+  const buttons = useRef<HTMLDivElement>(null);
+  const { width } = useSize(buttons);
+  useLayoutEffect(() => document.documentElement.style.setProperty('--demo-buttons-width', `${width}px`), [width]);
+
   return (
-    <div className={styles['buttons']} data-auto-hide>
+    <div ref={buttons} className={styles['buttons']} data-auto-hide>
       <span className={styles['tools']}>
         <IconButton icon="file" label={t('notes.open')} data-testid="demo-notes" onClick={openNotesWindow} />
         {tools}

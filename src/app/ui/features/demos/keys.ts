@@ -1,4 +1,4 @@
-// Handles the presenter's keys. A presentation remote sends PageDown and PageUp.
+// Handles the presenter's keys, and those of a presentation remote.
 import { useLesson } from '#app/lessons/state.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { setHands, useDemo } from '#app/state/demo.ts';
@@ -12,13 +12,17 @@ import { isImeKey } from '../../kit/ime.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { currentChapters, currentCursor } from '../../actions/demos/chapters.ts';
-import { showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
+import { clickerDirection } from '../../actions/demos/clicker-keys.ts';
+import { currentActivity } from '../../actions/layout.ts';
+import { blankScreen, showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
 import { goDeeper, nextStop, previousStop } from '../../actions/demos/clicker.ts';
 import { hasStop, returnToDemo } from '../../actions/demos/present.ts';
 
 listShortcuts([
-  { group: 'demo', keys: ['PageDown'], text: 'nextStop' },
-  { group: 'demo', keys: ['PageUp'], text: 'previousStop' },
+  { group: 'demo', keys: ['PageDown', '→'], text: 'nextStop' },
+  { group: 'demo', keys: ['PageUp', '←'], text: 'previousStop' },
+  { group: 'demo', keys: ['F5'], text: 'fullScreen' },
+  { group: 'demo', keys: ['.'], text: 'blank' },
   { group: 'demo', keys: ['R'], text: 'returnToDemo' },
   { group: 'demo', keys: ['S'], text: 'spotlight' },
   { group: 'demo', keys: ['A–D', '0–9'], text: 'hands' },
@@ -56,8 +60,34 @@ export function voteAgain(): void {
   if (canVoteAgain(given)) setHands({ ...hands, [index]: secondVote(given, optionsOf(currentChapters()[index]?.mark)) });
 }
 
-function actionOf(key: string, target: Element | undefined): (() => unknown) | undefined {
-  if (key === 'PageDown' || key === 'PageUp') return pageAction(key === 'PageDown' ? 'next' : 'previous', target);
+/** Whether something has been prepared for the clicker. In the user's own cluster, the arrows step through playback. */
+function hasPreparedStops(): boolean {
+  return useLecture.getState().lecture !== undefined || useSheet.getState().saved !== undefined || useDemo.getState().demo.marks.length > 0;
+}
+
+/** A remote's play button sends F5 or Shift+F5. Ctrl+F5 and Ctrl+R still reload the page. */
+function enterFullScreen(): void {
+  if (document.fullscreenEnabled) document.documentElement.requestFullscreen().catch(() => undefined);
+}
+
+/** Handles F5 and the full stop. A blank screen returns at any key, which then does nothing else. Returns whether the key was taken. */
+export function handleRoomKey(event: KeyboardEvent): boolean {
+  const { key, target, repeat } = event;
+  const { isBlank } = useDemoPanels.getState();
+  const isTaken = isBlank || (key === 'F5' && !isInFrame) || (key === '.' && !isTyping(target));
+  if (!isTaken || event.ctrlKey || event.metaKey || event.altKey || currentActivity() !== 'presenting') return false;
+
+  event.preventDefault();
+  event.stopPropagation();
+  if (key === 'F5') enterFullScreen();
+  if (!repeat) blankScreen(key === '.' && !isBlank);
+  return true;
+}
+
+function actionOf(event: KeyboardEvent, target: Element | undefined): (() => unknown) | undefined {
+  const { key } = event;
+  const direction = clickerDirection(event);
+  if (direction) return key.startsWith('Page') || hasPreparedStops() ? pageAction(direction, target) : undefined;
   if (isTyping(target ?? null)) return undefined;
   const { demo, stop } = useDemo.getState();
   if (key.toLowerCase() === 'r' && (stop || demo.prepared)) return returnToDemo;
@@ -83,7 +113,7 @@ export function handleHandsKey(event: KeyboardEvent): void {
 /** Listen in the capture phase, so that presenter mode takes the keys before the editor and the terminal do. */
 export function handleDemoKey(event: KeyboardEvent): void {
   // Autofill sends keydown events without a key.
-  if (!event.key || event.ctrlKey || event.metaKey || event.altKey || isImeKey(event)) return;
+  if (!event.key || event.ctrlKey || event.metaKey || event.altKey || isImeKey(event) || handleRoomKey(event)) return;
   const target = event.target instanceof Element ? event.target : undefined;
   const { status, preview } = useWorld.getState();
   // The keys belong to the vote on a seat's next move.
@@ -91,7 +121,7 @@ export function handleDemoKey(event: KeyboardEvent): void {
   // A lecture keeps the presses that come while its next demo opens.
   if ((status !== 'ready' && !useLecture.getState().lecture) || preview || target?.closest('[role=dialog], [role=menu]')) return;
   if (!isTyping(event.target)) handleHandsKey(event);
-  const action = event.shiftKey ? undefined : actionOf(event.key, target);
+  const action = event.shiftKey ? undefined : actionOf(event, target);
   if (!action) return;
   event.preventDefault();
   event.stopPropagation();

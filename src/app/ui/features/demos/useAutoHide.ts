@@ -1,4 +1,5 @@
 import { useEffect } from 'react';
+import { clickerDirection } from '../../actions/demos/clicker-keys.ts';
 import { TOP_BAR_ID } from '../../actions/layout.ts';
 
 const POINTER_IDLE_MS = 2_500;
@@ -23,8 +24,8 @@ export function useAutoHide(): void {
       if (isByKeyboard) show(hasKeyboard);
     };
     // The clicker hides the controls even if one of them still has the focus.
-    const onKey = ({ key }: KeyboardEvent): void => {
-      if (key !== 'PageDown' && key !== 'PageUp') return;
+    const onKey = (event: KeyboardEvent): void => {
+      if (!clickerDirection(event)) return;
       hasKeyboard = false;
       show(false);
     };

@@ -1,8 +1,9 @@
-// Renders a sheet's prose. The text is untrusted: its HTML is shown as text, and its pictures are not loaded.
+// Renders a sheet's prose. The text is untrusted: its HTML is shown as text, and nothing is fetched for it.
 import { type ComponentProps, createContext, memo, use } from 'react';
-import { useTranslation } from 'react-i18next';
 import Markdown, { type Components, type ExtraProps } from 'react-markdown';
+import { pictureOf } from '#app/sheets/slides/picture-marks.ts';
 import { PanelBoundary } from '../../../kit/PanelBoundary.tsx';
+import { Picture } from './Picture.tsx';
 import styles from './Prose.module.css';
 
 /** Some runs of brackets and stars take the parser quadratic time, so it gets the text in pieces. A longer paragraph is plain text. */
@@ -19,12 +20,26 @@ function Link({ href = '', children }: ComponentProps<'a'>): React.ReactNode {
   );
 }
 
-function Picture({ alt }: ComponentProps<'img'>): React.JSX.Element {
-  const { t } = useTranslation('sheets');
-  return <span className={styles['picture']}>{alt ? t('picture', { description: alt }) : t('pictureWithoutText')}</span>;
+function PictureInText({ alt = '', src = '' }: ComponentProps<'img'>): React.JSX.Element {
+  return <Picture {...pictureOf(alt, src)} />;
 }
 
-const CELL_COMPONENTS: Components = { a: Link, img: Picture, p: ({ children }) => children };
+/** `Link` and `Picture` check their addresses themselves. */
+const keepAddress = (address: string): string => address;
+
+const PHRASE_COMPONENTS: Components = { a: Link, img: PictureInText, p: ({ children }) => children };
+
+/** Renders a heading or a table's cell. The entity keeps a start such as `1.` or `#` from beginning a block. */
+export function Phrase({ markdown }: { readonly markdown: string }): React.ReactNode {
+  if (markdown.length > PIECE_LENGTH_MAX) return markdown;
+
+  const text = markdown.replace(/^(?:[\d#>+<-]|\*(?=\s|$))/, (first) => `&#${first.codePointAt(0)};`);
+  return (
+    <Markdown components={PHRASE_COMPONENTS} urlTransform={keepAddress}>
+      {text}
+    </Markdown>
+  );
+}
 
 function Row({ line, Cell }: { readonly line: string; readonly Cell: 'th' | 'td' }): React.JSX.Element {
   const cells = line.replaceAll(/^\s*\||\|\s*$/g, '').split(/(?<!\\)\|/);
@@ -34,7 +49,7 @@ function Row({ line, Cell }: { readonly line: string; readonly Cell: 'th' | 'td'
         const Element = text.trim() === '' ? 'td' : Cell;
         return (
           <Element key={column}>
-            <Markdown components={CELL_COMPONENTS}>{text.trim()}</Markdown>
+            <Phrase markdown={text.trim().replaceAll('\\|', '|')} />
           </Element>
         );
       })}
@@ -71,7 +86,7 @@ const Emphasised = ({ children }: ComponentProps<'h1'>): React.JSX.Element => (
 const COMPONENTS: Components = {
   ...Object.fromEntries(['h1', 'h2', 'h3', 'h4', 'h5', 'h6'].map((heading) => [heading, Emphasised])),
   a: Link,
-  img: Picture,
+  img: PictureInText,
   p: ParagraphOrTable,
 };
 
@@ -90,7 +105,9 @@ function Piece({ text }: { readonly text: string }): React.JSX.Element {
   return (
     <PanelBoundary name="Markdown" fallback={plain}>
       <SourceContext value={text}>
-        <Markdown components={COMPONENTS}>{text}</Markdown>
+        <Markdown components={COMPONENTS} urlTransform={keepAddress}>
+          {text}
+        </Markdown>
       </SourceContext>
     </PanelBoundary>
   );

@@ -1,17 +1,21 @@
 // The bottom of a presented sheet: the command that the clicker runs next. A file or an edit is shown above it.
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Piece } from '#app/sheets/fit/fit.ts';
 import { followerOf } from '#app/sheets/followers.ts';
 import type { Command, Edit, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
-import { type Move, chapterAt, moveAfter, shownChapters } from '#app/sheets/steps.ts';
+import { slideAt } from '#app/sheets/slides/slide.ts';
+import { type Move, chapterAt, moveAfter, pageAt, shownChapters } from '#app/sheets/steps.ts';
 import { useWorld } from '#app/state/store.ts';
-import { type OpenSheet, useOpenSheet, usePlaying } from '../../../actions/sheets/current.ts';
+import { coverTools } from '../../../actions/layout.ts';
+import { type OpenSheet, putSlideAside, useOpenSheet, usePlaying } from '../../../actions/sheets/current.ts';
 import { editFile, isPlayingChange, offeredMismatch } from '../../../actions/sheets/run.ts';
 import { useConsent } from '../../../actions/terminal/consent.ts';
 import { useLog } from '../../../actions/terminal/log.ts';
 import { Button } from '../../../kit/Button.tsx';
 import { Icon } from '../../../kit/Icon.tsx';
 import footerStyles from '../SlideFooter.module.css';
+import { Slide } from '../slides/Slide.tsx';
 import { useAutoHide } from '../useAutoHide.ts';
 import { CommandText, useFitted } from './CommandText.tsx';
 import { KeptNote } from './Corrections.tsx';
@@ -61,10 +65,12 @@ function useClickerHint(sheet: Sheet, move: Move | undefined): string {
   const isAsked = useConsent(({ questions }) => questions.length > 0);
   const isPlaying = useWorld(isPlayingChange);
   const hasOffer = useLog((log) => offeredMismatch(log) !== undefined);
+  const isSlideAside = usePlaying((state) => state.isSlideAside);
 
   if (isAsked) return t('clicker.consent');
   if (hasOffer) return t('clicker.adopts');
   if (isPlaying) return t('clicker.finishes');
+  if (isSlideAside) return t('clicker.slide');
   if (!move) return '';
   if ('chapter' in move) return t('clicker.chapter');
   if (followerOf(sheet, move.step)) return t('clicker.runsBoth');
@@ -105,10 +111,24 @@ function EditNote({ instruction, excerpt }: Edit): React.JSX.Element {
   );
 }
 
-/** Covers the picture while a file is the subject. */
+function SheetSlide({ sheet, saved }: OpenSheet): React.ReactNode {
+  const { pages = [] } = slideAt(sheet, chapterAt(sheet, saved)) ?? {};
+  const index = pageAt(sheet, saved) ?? 0;
+  const page = pages[index];
+  const isShown = page !== undefined;
+  useEffect(() => (isShown ? coverTools(() => putSlideAside(true)) : undefined), [isShown]);
+
+  return page && <Slide page={page} number={index + 1} count={pages.length} coversPage />;
+}
+
+/** Covers the picture while a slide or a file is the subject. */
 export function SheetCover(): React.ReactNode {
+  const open = useOpenSheet();
   const shown = usePlaying((state) => state.shown);
-  return shown?.kind === 'file' && <FileSlide file={shown} />;
+  const isSlideAside = usePlaying((state) => state.isSlideAside);
+
+  if (shown?.kind === 'file') return <FileSlide file={shown} />;
+  return open && !isSlideAside && <SheetSlide {...open} />;
 }
 
 function Footer({ sheet, saved }: OpenSheet): React.JSX.Element {
@@ -122,7 +142,7 @@ function Footer({ sheet, saved }: OpenSheet): React.JSX.Element {
   return (
     <footer className={footerStyles['footer']} aria-label={t('notes.next')} data-testid="demo-footer">
       {edit && <EditNote {...edit} />}
-      <div className={styles['next']}>
+      <div className={styles['next']} data-hidden-by-slide>
         <p aria-live="polite" data-testid="sheet-next">
           <NextMove sheet={sheet} saved={saved} />
         </p>

@@ -1,7 +1,7 @@
 // The parts of a sheet above the page: a presentation's title, the notes window and the rehearsal.
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { chapterAt, moveAfter, moveBefore, shownChapters } from '#app/sheets/steps.ts';
+import { chapterAt, moveAfter, moveBefore, pageAt, shownChapters } from '#app/sheets/steps.ts';
 import { useWorld } from '#app/state/store.ts';
 import { showTerminal, useActivity } from '../../../actions/layout.ts';
 import { type OpenSheet, showRehearsal, useOpenSheet, usePlaying } from '../../../actions/sheets/current.ts';
@@ -41,6 +41,7 @@ function SheetStrip({ sheet, saved }: OpenSheet): React.JSX.Element {
   const shown = shownChapters(sheet);
   const chapter = chapterAt(sheet, saved);
   const place = shown.indexOf(chapter) + 1;
+  const page = pageAt(sheet, saved);
   return (
     <Strip
       label={t('sheets:name')}
@@ -52,7 +53,7 @@ function SheetStrip({ sheet, saved }: OpenSheet): React.JSX.Element {
       }
       chapter={place}
       phase={isPlaying || isRunning ? 'playing' : 'done'}
-      step={saved.next}
+      step={saved.next + (page ?? 0)}
       isMoving={isMoving}
       tools={
         <>

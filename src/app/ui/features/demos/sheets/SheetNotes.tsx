@@ -2,7 +2,8 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SheetChapter } from '#app/sheets/sheet.ts';
-import { chapterAt, shownChapters } from '#app/sheets/steps.ts';
+import { slideOf } from '#app/sheets/slides/slide.ts';
+import { chapterAt, pageAt, shownChapters } from '#app/sheets/steps.ts';
 import { unusedReasonText } from '#app/sheets/words.ts';
 import { type OpenSheet, useOpenSheet } from '../../../actions/sheets/current.ts';
 import { NotesPage } from '../NotesPage.tsx';
@@ -35,6 +36,9 @@ function Notes({ sheet, saved }: OpenSheet): React.JSX.Element {
   const shown = shownChapters(sheet);
   const index = chapterAt(sheet, saved);
   const chapter = sheet.chapters[index];
+  const { notes = '' } = chapter ? slideOf(sheet, chapter) : {};
+  // The room sees a slide's text, so its notes take that text's place.
+  const parts = notes !== '' && pageAt(sheet, saved) !== undefined ? [] : (chapter?.parts ?? []);
 
   // The lecturer talks about the last command, and then introduces the next, so the text between them is kept in sight.
   useEffect(() => {
@@ -53,7 +57,8 @@ function Notes({ sheet, saved }: OpenSheet): React.JSX.Element {
         </p>
       }
     >
-      {chapter?.parts.map((part, place) => (
+      {notes !== '' && <Prose markdown={notes} />}
+      {parts.map((part, place) => (
         <Note key={`${index} ${place}`} part={part} next={saved.next} />
       ))}
     </NotesPage>

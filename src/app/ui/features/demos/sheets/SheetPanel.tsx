@@ -24,7 +24,7 @@ interface HeaderProps {
 
 function Header({ title, hasSteps, onAgain }: HeaderProps): React.JSX.Element {
   const { t } = useTranslation('sheets');
-  const canPresent = !useTabbed() && !isEmbedded && hasSteps;
+  const canPresent = !useTabbed() && !isEmbedded;
   return (
     <div className={styles['header']}>
       <h2 title={title} data-testid="sheet-name">

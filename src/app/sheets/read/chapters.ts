@@ -1,0 +1,108 @@
+// Groups a sheet's parts into chapters, which begin at headings and at the separators of slides.
+import type { Sheet, SheetChapter, Step } from '../sheet.ts';
+import type { HeadingBlock } from './blocks.ts';
+import type { Deck } from './dialects/slides.ts';
+import type { Passage } from './drafts.ts';
+import type { ClassedDraft } from './files.ts';
+import { plainWords } from './markup.ts';
+import type { Source } from './source.ts';
+
+export interface Document {
+  readonly title: string;
+  /** The lines after the front matter. */
+  readonly source: Source;
+  readonly deck: Deck;
+}
+
+/** A picture that is written in HTML, or as the background of a reveal.js slide, leaves no prose. */
+const HTML_PICTURE = /<img\b|\bdata-background(?:-image)?=/i;
+
+const isHeading = (part: ClassedDraft | undefined): part is HeadingBlock => part?.kind === 'heading' && part.level > 0;
+const isSeparator = (part: ClassedDraft | undefined): part is HeadingBlock => part?.kind === 'heading' && part.level === 0;
+const passage = (markdown: string): Passage => ({ kind: 'prose', markdown, sentences: [], aside: undefined });
+
+/** Returns the lines from the number `from` up to, and without, the number `to`. */
+function linesBetween(source: Source, from: number, to = Infinity): Source {
+  const first = source[0]?.line ?? 1;
+  return source.slice(Math.max(0, from - first), Math.max(0, to - first));
+}
+
+/** Restores the title of `# <!-- fit --> Pods`, which the comment has cut off. */
+function withWholeTitle(part: ClassedDraft, source: Source): ClassedDraft {
+  if (!isHeading(part) || part.title !== '') return part;
+
+  const text = linesBetween(source, part.line, part.line + 1)[0]?.text ?? '';
+  return { ...part, title: plainWords(text.replace(/^\s*#+\s*(?:<!--.*?-->)?/, '')) };
+}
+
+/** Gives one slide one heading, at its start. Its further headings become prose, unless they begin a section of the same rank. */
+function asOneSlide(parts: readonly ClassedDraft[], deck: Deck): readonly ClassedDraft[] {
+  const heading = parts.find(isHeading);
+  if (!heading) return parts;
+
+  const isWithin = (part: ClassedDraft): part is HeadingBlock => isHeading(part) && (deck === 'marp' || part.level > heading.level);
+  const others = parts.filter((part) => part !== heading).map((part) => (isWithin(part) ? passage(`### ${part.title}`) : part));
+  return [heading, ...others];
+}
+
+/** Makes one chapter of each slide that has no command, also if it has only a heading or a picture. */
+export function withWholeSlides(parts: readonly ClassedDraft[], { source, deck }: Document): readonly ClassedDraft[] {
+  const slides: { readonly separator?: HeadingBlock; readonly parts: ClassedDraft[] }[] = [{ parts: [] }];
+  for (const part of parts) {
+    if (isSeparator(part)) slides.push({ separator: part, parts: [] });
+    else slides.at(-1)?.parts.push(withWholeTitle(part, source));
+  }
+
+  const joined = slides.flatMap(({ separator, parts: own }, index) => {
+    const lines = linesBetween(source, separator?.line ?? 0, slides[index + 1]?.separator?.line);
+    const isOnlyPicture = own.length === 0 && lines.some(({ text }) => HTML_PICTURE.test(text));
+    const isOneSlide = deck !== 'none' && !own.some(({ kind }) => kind === 'command');
+
+    const content = isOnlyPicture ? [passage('')] : isOneSlide ? asOneSlide(own, deck) : own;
+    return separator ? [separator, ...content] : content;
+  });
+
+  // The clicker passes over a chapter without parts.
+  return joined.flatMap((part, index) => {
+    const isBare = isHeading(part) && (joined[index + 1]?.kind ?? 'heading') === 'heading';
+    return isBare ? [part, passage('')] : [part];
+  });
+}
+
+interface OpenChapter extends Omit<SheetChapter, 'source'> {
+  readonly parts: SheetChapter['parts'][number][];
+  /** The line at which it begins. */
+  readonly line: number;
+}
+
+/** A separator begins a chapter with the same title, unless a heading follows it. */
+export function sheetOf(parts: readonly ClassedDraft[], { title, source, deck }: Document): Sheet {
+  const chapters: OpenChapter[] = [];
+  const steps: Step[] = [];
+  let chapter: OpenChapter | undefined;
+  let separatorLine = 0;
+
+  for (const part of parts) {
+    if (part.kind === 'heading') {
+      if (part.level > 0)
+        chapters.push((chapter = { title: part.title, level: part.level, parts: [], line: chapter ? part.line : separatorLine }));
+      else if (chapter?.parts.length) [chapter, separatorLine] = [undefined, part.line];
+      continue;
+    }
+
+    if (!chapter) chapters.push((chapter = { title: chapters.at(-1)?.title ?? title, level: 0, parts: [], line: separatorLine }));
+    if (part.kind === 'prose') chapter.parts.push({ kind: 'prose', markdown: part.markdown });
+    else if (part.kind === 'listing' || part.kind === 'unused') chapter.parts.push(part);
+    else {
+      const step = { ...part, index: steps.length, chapter: chapters.length - 1 };
+      steps.push(step);
+      chapter.parts.push(step);
+    }
+  }
+
+  const withSources = chapters.map(({ line, ...own }, index) => ({
+    ...own,
+    source: linesBetween(source, line, chapters[index + 1]?.line),
+  }));
+  return { title, chapters: withSources, steps, deck };
+}
