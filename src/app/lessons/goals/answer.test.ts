@@ -9,5 +9,5 @@ test.each([
   ['12分钟', false],
   ['112个', false],
 ])('the answer %s to a count of 12 is accepted: %s', (typedAnswer, isAccepted) => {
-  expect(answer.holds({ is: 12 }, { answers: [], inputs: [], typedAnswer, matcher: new Matcher() })).toBe(isAccepted);
+  expect(answer.holds({ is: 12 }, { answers: [], inputs: [], events: [], typedAnswer, matcher: new Matcher() })).toBe(isAccepted);
 });
