@@ -68,6 +68,8 @@ type Action =
       readonly name: string;
       readonly rate: number;
       readonly remove?: boolean;
+      /** The only node whose address they know, until the Service has a load balancer. By default they take turns among the nodes. */
+      readonly node?: string;
     }
   /** Makes the containers that start from now on, and the endpoints, behave as a trial assumes. */
   | ({ readonly type: 'assume' } & Assumptions)

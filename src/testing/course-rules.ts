@@ -149,10 +149,11 @@ export function lessonBreaches(lesson: Lesson): readonly string[] {
 /** Digests everything in a lesson that decides a hand-in's marks. Texts, hints, predictions and added wrong options do not. */
 export function markingDigest({ source, site }: Lesson): string {
   const { cluster, setup = [], files, tasks, variables } = parse(source) as ValidDocument;
-  const graded = tasks.map(({ goal, checklist, look, options }) => [
+  const graded = tasks.map(({ goal, checklist, look, options, events }) => [
     goal ?? checklist?.map((item) => [item.goal, item.after, ...(item.needs ? [item.needs] : [])]),
     look,
     options?.findIndex(({ right }) => right),
+    ...(events ? [events.map(({ says: _says, ...action }) => action)] : []),
   ]);
   const setupFiles = files?.filter(({ name, include }) => JSON.stringify(setup).includes(name ?? include ?? ''));
   return sha256Hex(JSON.stringify([cluster, setup, setupFiles, graded, variables, ...(site ? [site.stage, site.fixed] : [])])).slice(0, 12);

@@ -8,11 +8,14 @@ export interface ProgramAssumption {
 }
 
 export interface Assumptions {
-  /** By the image, as the containers name it. */
+  /** By the image, as the containers name it. `*` stands for every other image. */
   readonly programs: Readonly<Record<string, ProgramAssumption>>;
   /** The time until a pod's change reaches the endpoints of its Services. */
   readonly endpointDelayMs: number;
 }
+
+export const assumptionOf = (programs: Assumptions['programs'] | undefined, image: string): ProgramAssumption | undefined =>
+  programs?.[image] ?? programs?.['*'];
 
 /** An input to the cluster, which passes it on to the runtimes and the controller manager. */
 export interface Assume extends Assumptions {

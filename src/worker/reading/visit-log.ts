@@ -53,7 +53,7 @@ export function marksUpTo({ latest }: VisitorGroup, number: number, sinceUs: num
 const withoutRoot = (address: string): string => address.replace(/^([^/]*)\/$/, '$1');
 
 /** Returns one address of the visitors' target. Those of a NodePort Service take turns among the nodes, and the first stands for all. */
-function addressOf(cluster: ClusterReader, { kind, namespace, name }: VisitorGroup): string {
+function addressOf(cluster: ClusterReader, { kind, namespace, name, node: known }: VisitorGroup): string {
   if (kind === 'Ingress') {
     const ingress = cluster.get(`/registry/ingress/${namespace}/${name}`) as Ingress | undefined;
     const [entrance] = ingress ? ingressEntrances(ingress) : [];
@@ -63,7 +63,8 @@ function addressOf(cluster: ClusterReader, { kind, namespace, name }: VisitorGro
   const service = cluster.get(`/registry/services/specs/${namespace}/${name}`) as Service | undefined;
   if (!service) return name;
 
-  const { address, node, port } = serviceEntrance(service, cluster.listAll('minions')[0] as Node | undefined);
+  const entered = cluster.listAll('minions').find(({ metadata }) => known === undefined || metadata.name === known);
+  const { address, node, port } = serviceEntrance(service, entered as Node | undefined);
   const host = node === undefined ? (address ?? name) : name;
   return port === HTTP_PORT ? host : `${host}:${port}`;
 }

@@ -137,12 +137,12 @@ function translateConfiguration(yaml: string, { kernel }: Session): TranslatedIn
 }
 
 function translateVisitors(input: Extract<UserInput, { readonly type: 'visitors' }>, session: Session): TranslatedInput {
-  const { kind, namespace, name, rate, remove = false } = input;
+  const { kind, namespace, name, rate, node, remove = false } = input;
   if (!isServed(session.kernel)) return { problem: 'notOpen' };
   if (!Number.isInteger(rate) || rate < 0 || rate > MAX_RATE)
     return { problem: 'other', detail: `the rate of visitors must be a whole number from 0 to ${MAX_RATE}, not ${rate}` };
-  const body: SetVisitors = { type: 'visitors-set', kind, namespace, name, rate, remove };
-  return { to: VISITORS, body };
+  const body: SetVisitors = { type: 'visitors-set', kind, namespace, name, rate, remove, ...(node && { node }) };
+  return (node ? checkNodeExists(session, node) : undefined) ?? { to: VISITORS, body };
 }
 
 function translateVisit(input: Extract<UserInput, { readonly type: 'visit' | 'visitRepeat' }>): TranslatedInput {

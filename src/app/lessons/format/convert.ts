@@ -95,6 +95,7 @@ export function actOf({
   request,
   fault,
   visitors,
+  assume,
   visit,
   keepReloading,
   seat,
@@ -105,9 +106,11 @@ export function actOf({
   if (visit !== undefined) return { input: { type: 'visit', url: visit } };
   if (keepReloading !== undefined) return { input: { type: 'visitRepeat', isOn: keepReloading } };
   if (visitors) {
-    const { service, ingress = '', namespace, rate } = visitors;
-    return { input: { type: 'visitors', kind: service === undefined ? 'Ingress' : 'Service', namespace, name: service ?? ingress, rate } };
+    const { service, ingress = '', namespace, rate, node } = visitors;
+    const kind = service === undefined ? 'Ingress' : 'Service';
+    return { input: { type: 'visitors', kind, namespace, name: service ?? ingress, rate, ...(node && { node }) } };
   }
+  if (assume) return { input: { type: 'assume', programs: { '*': assume }, endpointDelayMs: 0 } };
   if (fault) return { input: faultOf(fault) };
   if (seat) return { input: seatInputOf(seat, faultOf) };
 

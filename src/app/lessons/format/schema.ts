@@ -160,10 +160,18 @@ const action = z
         ingress: word.optional(),
         namespace: word.default('default'),
         rate: z.int().min(0).max(10_000),
+        node: word.optional().describe('The only node whose address they know, until the Service has a load balancer.'),
       })
       .superRefine(oneOf('service', 'ingress'))
       .optional()
       .describe('Sets the requests per second of the Visitors card of a Service or an Ingress.'),
+    assume: z
+      .strictObject({
+        startSeconds: z.int().min(0).max(600).default(0).describe('The time that a server needs before it listens.'),
+        visitsPerSecond: z.int().min(1).max(10_000).optional().describe('The most that one pod can serve.'),
+      })
+      .optional()
+      .describe('Makes every server slow to start, or limits its load.'),
     visit: z
       .string()
       .regex(/^https?:\/\/\S+$/)
@@ -172,7 +180,7 @@ const action = z
     keepReloading: z.boolean().optional().describe('Makes the browser repeat its visit, or ends that.'),
     seat: seatActionSchema.optional(),
   })
-  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'request', 'visit', 'keepReloading', 'seat'))
+  .superRefine(oneOf('run', 'apply', 'fault', 'visitors', 'assume', 'request', 'visit', 'keepReloading', 'seat'))
   .superRefine(onlyWith('run', 'files', 'append'))
   .superRefine(onlyWith('apply', 'text', 'replace', 'remove', 'add', 'set'))
   .meta({ id: 'action' });

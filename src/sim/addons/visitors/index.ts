@@ -22,6 +22,8 @@ export interface VisitorsTarget {
   readonly kind: 'Service' | 'Ingress';
   readonly namespace: string;
   readonly name: string;
+  /** The only node through which they enter a Service without a load balancer. */
+  readonly node?: string | undefined;
 }
 
 /** An input: sets the requests per second to a target. `remove` also discards its history. */
@@ -103,9 +105,11 @@ function setRate(state: VisitorsState, input: SetVisitors, ctx: Context): void {
   const { kind, namespace, name, rate } = input;
   const key = targetKey(input);
   const { timer = 0, sent = 0, history = NO_HISTORY, latest } = state.groups.get(key) ?? {};
+  const node = input.node ?? state.groups.get(key)?.node;
   if (timer !== 0) ctx.cancel(timer);
   if (input.remove) state.groups.delete(key);
-  else state.groups.set(key, { kind, namespace, name, rate, sent, history, latest, timer: rate > 0 ? scheduleNext(key, rate, ctx) : 0 });
+  else
+    state.groups.set(key, { kind, namespace, name, node, rate, sent, history, latest, timer: rate > 0 ? scheduleNext(key, rate, ctx) : 0 });
   reportFact(ctx, { type: 'visitRate', target: key, rate: input.remove ? 0 : rate });
   const changed: VisitorsChanged = { ...input, type: 'visitors-changed' };
   ctx.after(CHANGED_US, changed);
@@ -116,6 +120,8 @@ export function entrancesOf({ client }: Pick<VisitorsState, 'client'>, group: Vi
   const object = client.informer(group.kind === 'Service' ? 'services' : 'ingresses').get(`${group.namespace}/${group.name}`);
   if (!object) return undefined;
   if (group.kind === 'Ingress') return ingressEntrances(object as Ingress);
+  if (group.node !== undefined) return [serviceEntrance(object as Service, client.informer('nodes').get(group.node) as Node | undefined)];
+
   const nodes = ([...client.informer('nodes').objects.values()] as Node[]).filter(({ metadata }) => ctx.exists(cniId(metadata.name ?? '')));
   return [serviceEntrance(object as Service, nodes[group.sent % nodes.length])];
 }

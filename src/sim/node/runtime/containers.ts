@@ -4,6 +4,7 @@ import { hasRule } from '#lib/base/compat/rules.ts';
 import { NEW_CONTAINER } from './defaults.ts';
 import { newId } from './ids.ts';
 import type { Context } from '../../kernel/actor.ts';
+import { assumptionOf } from '../../wire/assumptions.ts';
 import { imageThatRuns, pulledImage } from '#lib/catalog/images/registry.ts';
 import { reportFact } from '../../wire/facts.ts';
 import type { KillContainer, SetMissingImages } from '../../wire/machine.ts';
@@ -83,7 +84,7 @@ export function createContainer(state: RuntimeState, request: CreateContainerReq
   };
   const withDevices = config.devices ? { ...config, env: [...config.env, ...variablesOf(config.devices, state)] } : config;
   const withFacts = state.imageFacts ? imageFactsModule.get().withImageFacts(state, withDevices) : withDevices;
-  const assumed = state.assumed?.[config.image];
+  const assumed = assumptionOf(state.assumed, config.image);
   const plain = assumed ? { ...withFacts, assumedStartUs: assumed.startSeconds * 1_000_000 } : withFacts;
   const runs = image.built ? state.dockerd.get().applyImage(plain, image.built) : withOriginalImage(state, plain);
   state.containers.set(id, newContainerRecord(container, runs));

@@ -1,6 +1,7 @@
 // The load that request flows put on a server. Only samples of a flow are simulated, and each sample carries the flow's rate.
 import type { Context } from '../../kernel/actor.ts';
 import { writeHttp } from '../../net/http-text.ts';
+import { assumptionOf } from '../../wire/assumptions.ts';
 import type { FlowSample, RawHttpRequest } from '../../wire/http.ts';
 import type { ContainerRecord, RuntimeState } from './state.ts';
 
@@ -15,7 +16,7 @@ const FULL_LOAD_REQUESTS = 4;
 
 /** Returns the most millicores that a container uses, or 0 if only its node limits it. */
 function cpuCeiling({ assumed }: RuntimeState, { container, config }: ContainerRecord): number {
-  if (assumed?.[container.image]?.visitsPerSecond === undefined) return config.cpuLimitMilli;
+  if (assumptionOf(assumed, container.image)?.visitsPerSecond === undefined) return config.cpuLimitMilli;
   const ofRequest = FULL_LOAD_REQUESTS * (config.cpuRequestMilli ?? 0);
   return Math.min(CORE_MILLI, config.cpuLimitMilli || Infinity, ofRequest || Infinity);
 }
@@ -70,7 +71,7 @@ export function serveSample(
   const before = state.containers.get(containerId);
   if (!before) return { text, durationUs: 0 };
   const { unixUs } = ctx;
-  const assumedRate = state.assumed?.[before.container.image]?.visitsPerSecond;
+  const assumedRate = assumptionOf(state.assumed, before.container.image)?.visitsPerSecond;
   const requestMs = assumedRate === undefined ? usualMs : cpuCeiling(state, before) / assumedRate;
 
   const rate = sample.rate / Math.max(1, sample.sharedBy);
