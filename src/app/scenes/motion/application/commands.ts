@@ -3,7 +3,9 @@ import type { ClusterCause } from '#protocol/cluster-cause.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { type Change, type Effect, objectStop } from './effect.ts';
 
-const TABLE_HEADING = /^[A-Z][A-Z ()-]+$/;
+const TABLE_HEADING = /^ *[A-Z][A-Z ()-]+$/;
+/** A table this short travels whole, as in `1 sleep · 7 ps`. */
+const SHORT_TABLE_LETTERS = 24;
 const TROUBLE = /error|fail/i;
 
 /** Lists the objects that lie below the machines. */
@@ -57,7 +59,10 @@ function summaryOfOutput(output: string): string | undefined {
   const [first = '', ...rows] = lines;
   if (!TABLE_HEADING.test(first) || rows.length === 0) return lines.find((line) => TROUBLE.test(line)) ?? lines.at(-1);
 
-  return first.includes('MESSAGE') ? rows.find((row) => TROUBLE.test(row))?.slice(first.indexOf('MESSAGE')) : undefined;
+  if (first.includes('MESSAGE')) return rows.find((row) => TROUBLE.test(row))?.slice(first.indexOf('MESSAGE'));
+
+  const joined = rows.map((row) => row.trim().replaceAll(/\s+/g, ' ')).join(' · ');
+  return joined.length <= SHORT_TABLE_LETTERS ? joined : undefined;
 }
 
 /** A request from a pod is played as a call, and one that RBAC judges ends at the barrier. Neither needs an answer of this kind. */

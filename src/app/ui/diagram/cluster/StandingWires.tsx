@@ -4,6 +4,7 @@ import { pathText } from '#app/scenes/cluster/lines.ts';
 import { wiredServices } from '#app/scenes/cluster/wired-services.ts';
 import type { Wire } from '#app/scenes/cluster/wires.ts';
 import { identityOf } from '#app/state/identity.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { useObjectHighlight } from '../subject.ts';
 import styles from './Cluster.module.css';
 import { useDrawing } from './context.ts';
@@ -29,6 +30,8 @@ function usePointed(inPicture: RefObject<Element | null>): string | undefined {
 function WireLine({ wire, isConcerned }: { readonly wire: Wire; readonly isConcerned: boolean }): ReactNode {
   const { kind, type, points, workload, service } = wire;
   const isHighlighted = useObjectHighlight(service) !== undefined;
+  // The cords show which copies follow their source, which may be the answer to the question on screen.
+  const hidesType = useViewRules(({ isAsking }) => isAsking && kind === 'cord');
   if (!isConcerned && !isHighlighted) return undefined;
 
   const path = pathText(points);
@@ -38,7 +41,7 @@ function WireLine({ wire, isConcerned }: { readonly wire: Wire; readonly isConce
       d={path}
       style={{ d: `path("${path}")` } as CSSProperties}
       data-kind={kind}
-      data-type={type}
+      data-type={hidesType ? 'live' : type}
       data-service={service}
       data-identity={workload === undefined ? undefined : identityOf(workload)}
     />
