@@ -19,6 +19,9 @@ stops:
     text:
       en: Your browser fetches a page from a web address. Any program can fetch a Kubernetes object in the same way. Watch us get the Deployment `web` from [its URL](#api-sent-url). In the response, [apiVersion and kind](#json-kind) give its type, and [the metadata](#json-metadata) its name. The **spec** is [what you want](#json-spec), and the **status** is [what the cluster reports](#json-status).
       zh-CN: 浏览器凭网址取回网页，任何程序也都能这样取回 Kubernetes 的对象。看，我们通过 [URL](#api-sent-url) 读取名为 `web` 的 Deployment。响应中，[apiVersion 和 kind](#json-kind) 表示类型，[metadata](#json-metadata) 里有名字，**spec** 是[你期望的状态](#json-spec)，**status** 是[集群上报的实际状态](#json-status)。
+    aside:
+      en: Some tutorials say that `status` is a part of `spec`. It stands beside it, and the cluster writes it.
+      zh-CN: 有些教程说，`status` 是 `spec` 的一部分。其实两者是并列的字段，`status` 由集群填写。
     keywords: [REST, apiVersion, kind, metadata]
     do:
       - request: { url: &web /apis/apps/v1/namespaces/default/deployments/web }

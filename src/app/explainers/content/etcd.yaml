@@ -96,7 +96,10 @@ stops:
     text:
       en: One copy would be too risky, so our etcd has three members, which agree through the **Raft** algorithm. [The leader](#member-etcd-2) adds each write to a log and sends it to the others. The write is **committed**, or final, once a majority has it. We stop [one member](#member-etcd-0), and save [another ConfigMap](configmaps/default/sizes). [Two of three](#etcd-majority) are enough to store it.
       zh-CN: 只存一份太危险，所以这里的 etcd 有三个成员，靠 **Raft** 算法达成一致。[领导者](#member-etcd-2)把每次写入追加到日志，再发给其他成员；过半成员都记下了，这次写入才算**提交**。我们停掉[一个成员](#member-etcd-0)，再保存[一个 ConfigMap](configmaps/default/sizes)。[三个里还有两个](#etcd-majority)，足以把它存下。
-    keywords: [Raft, consensus, 强一致性, 共识算法]
+    aside:
+      en: Some tutorials say that a cluster needs at least three nodes. One will do. Three etcd members only let the cluster lose one of them.
+      zh-CN: 有些教程说，集群至少需要三个节点。其实一个节点就够了。etcd 用三个成员，只是为了坏掉一个也不影响集群。
+    keywords: [Raft, consensus, at least three nodes, 强一致性, 共识算法, 至少三个节点]
     do:
       - fault: { type: componentStop, component: etcd/etcd-0 }
       - run: kubectl create configmap sizes --from-literal=font=12

@@ -19,7 +19,7 @@ stops:
     text:
       en: 'If the one machine that manages all the others breaks, nothing can be changed or repaired. So here [three machines](#machine-*) each run the whole control plane. Find [the API servers](kube-apiserver/*): they share the database [etcd](etcd/*), so any can answer any request. A **load balancer** gives them one address, and sends clients to those that are healthy.'
       zh-CN: 管理其他机器的那一台要是坏了，就什么也改不了、修不了。所以这里的[三台机器](#machine-*)各运行一整套控制平面。在视图中找到 [API 服务器](kube-apiserver/*)：它们共用数据库 [etcd](etcd/*)，所以哪一个都能处理任何请求。**负载均衡器**为它们提供统一的地址，并把客户端分给健康的实例。
-    keywords: [HA, multi-master, 高可用]
+    keywords: [HA, multi-master, single point of failure, 高可用]
     view: &flow { name: flow }
     subject: [kube-apiserver/cp-1, kube-apiserver/cp-2, kube-apiserver/cp-3]
     says:

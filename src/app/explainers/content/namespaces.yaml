@@ -182,6 +182,9 @@ stops:
     text:
       en: 'When the experiment is over, we delete the namespace `dev`. Everything in it goes too, the pods and the quota alike, and kubectl does not ask first. [prod](#cluster-namespace:name=prod) is untouched. So are the nodes, because they are **cluster-scoped**: they belong to the whole cluster, and to no namespace.'
       zh-CN: 实验做完，我们删除命名空间 `dev`。里面的 Pod 和配额全都随之删除，kubectl 也不会先问一声。[prod](#cluster-namespace:name=prod) 毫发无损。节点同样不受影响，因为它是**集群作用域**的对象，不属于任何命名空间。
+    aside:
+      en: Some tutorials say that every resource belongs to a namespace. Nodes, PersistentVolumes and ClusterRoles do not.
+      zh-CN: 有些教程说，所有资源都属于某个命名空间。其实节点、PersistentVolume 和 ClusterRole 都不属于任何命名空间。
     keywords: [delete namespace, cluster-scoped, 集群级资源]
     do:
       - run: kubectl delete namespace dev

@@ -60,6 +60,9 @@ stops:
     text:
       en: 'A letter finds any house by its town and street. Pods need such addresses too, whichever machine they run on. Kubernetes leaves this to a **CNI plugin** (Container Network Interface), here Flannel. Compare the addresses: pods on [node-1](nodes//node-1) begin with 10.244.1, and those on [node-2](nodes//node-2) with 10.244.2.'
       zh-CN: 写上城市和街道，信就能寄到任何一户人家。Pod 不管在哪台机器上，也需要这样的地址。Kubernetes 把这件事交给 **CNI 插件**（容器网络接口），这里用的是 Flannel。比较一下地址，每个节点分到一个网段：[node-1](nodes//node-1) 上的 Pod 以 10.244.1 开头，[node-2](nodes//node-2) 上的以 10.244.2 开头。
+    aside:
+      en: Some tutorials say that the kubelet calls the network plugin. Today the container runtime does, when it creates a pod’s sandbox.
+      zh-CN: 有些教程说，网络插件由 kubelet 调用。如今调用它的是容器运行时，时机是创建 Pod 沙箱的时候。
     keywords: [CNI, pod CIDR, 网络模型]
     view: &cluster { name: cluster, layers: [addresses, pod-network], without: [lanes] }
     cause: none

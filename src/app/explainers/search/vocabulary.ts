@@ -29,6 +29,10 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   mirror|镜像源|镜像加速|加速器|国内源
   push|推送
   layer|分层
+  union image layer|union file system|unionfs|overlayfs|copy on write|联合文件系统|写时复制
+  overcommit request limit|overcommit|oversubscribe|超卖|超售|超分
+  binpacking|bin packing|装箱|资源碎片|碎片
+  privilege escalation|提权
   pull|拉取|下载
   pull image|拉镜像
   pull fail|拉不下来|拉不到|拉取不到|拉不了|拉取不了|拉不动|下载不了|下载不下来
@@ -40,7 +44,7 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   sandbox|沙箱|沙盒
   zombie|僵尸
   init container|initcontainer|初始化容器
-  sidecar|side car|边车
+  sidecar|side car|边车|伴生容器|辅助容器
   static|静态
   staticpod|static pod|静态 pod
   dynamic|dynamically|动态
@@ -48,12 +52,16 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   declarative|声明式
   imperative|命令式|指令式
   reconcile|reconciliation|control loop|调谐|控制回路|控制循环
-  desired|期望|预期
+  desired|期望|预期|终态
   status|state|状态
   ha|high availability|highly available|高可用|高可用性
+  standby|hot standby|热备|冷备|主备|备用|双机|主从
+  single point|single point of failure|spof|单点|单点故障
+  failover|fail over|故障转移|故障切换|主备切换|容灾|灾备
+  heartbeat|心跳
   quorum|majority|法定人数|多数派|仲裁
   leader election|选主|领导者选举|选举
-  federation|federated|multi cluster|multiple clusters|several clusters|联邦|多集群|多个集群
+  federation|federated|multi cluster|multiple clusters|several clusters|联邦|多集群|多个集群|多活|纳管
   lifecycle|life cycle|生命周期
   phase|阶段
   restart|reboot|重启|重新启动|bounce|power cycle
@@ -62,19 +70,20 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   stop|停止|停掉|turn off|switch off|关掉|关闭|停
   exit|退出|quit|退了|退掉
   run|运行
-  stuck|hang|卡在|卡住|卡死|frozen|freeze|卡着
+  stuck|hang|卡在|卡住|卡死|frozen|freeze|卡着|夯住
   wait|等待
   restart policy|restartpolicy
   image pull policy|imagepullpolicy
   policy|policies|strategy|strategies|策略
-  probe|healthy|unhealthy|health check|healthcheck|探针|探测|健康检查|健康监测|健康检测
-  liveness|存活
-  readiness|就绪
+  probe|healthy|unhealthy|health check|healthcheck|探针|探测|探活|健康检查|健康监测|健康检测
+  liveness|存活|保活|假死
+  readiness|就绪|摘流量|摘流
   liveness probe|livenessprobe
   readiness probe|readinessprobe
-  startup probe|startupprobe|启动探针
+  startup probe|startupprobe|启动探针|预热|慢启动
   graceful|gracefully|优雅|体面
   terminate|termination|shutdown|shut down|终止
+  reload configuration|hot reload|热更新|热加载
   hook|钩子|回调
   delete|deletion|remove|删除|删掉|删了|销毁|移除|get rid of|wipe|destroy|purge|tear down|清空|干掉|去掉|删
   delete stuck|删不掉|删除不掉|删除不了|删不了|无法删除|cannot delete|can t delete|unable to delete|won t go away|doesn t go away|never goes away|won t delete|won t disappear
@@ -98,7 +107,7 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   stateless|无状态
   daemonset|daemon set|ds|守护进程集
   cronjob|cron job|cj|定时任务|周期任务|计划任务|every night|every day|every hour|every morning|every week|nightly|daily|hourly|periodically|on a schedule|每天|每晚|每小时|每周|定时|定期|at midnight|at night|半夜|凌晨
-  job|批处理|一次性任务
+  job|批处理|跑批|一次性任务
   workload|工作负载
   application|app|业务|应用|应用程序|website|web site|web app|webapp|网站|site|程序
   deploy|部署
@@ -147,11 +156,14 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   service|svc|服务
   server|服务器
   microservice|微服务
-  service discovery|服务发现
+  service discovery|服务发现|注册中心
   endpoint|endpointslice|ep|端点
   port|端口
   address|地址
-  clusterip|cluster ip|集群 ip
+  clusterip|cluster ip|集群 ip|服务 ip
+  vip clusterip|vip|virtual ip|虚拟 ip|虚 ip|虚拟地址
+  layer4 service|layer 4|l4|四层
+  overlay|覆盖网络|叠加网络|大二层
   nodeport|node port|节点端口
   loadbalancer|load balancer|load balancing|load balance|lb|负载均衡|负载均衡器|负载平衡
   headless|无头
@@ -200,7 +212,7 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   storage type|存储类型
   storage|store|存储|保存
   unbound binding|unbound|未绑定
-  persistent|persist|persistence|持久化|持久
+  persistent|persist|persistence|持久化|持久|落盘
   provision|制备|供应|供给
   readwriteonce|rwo
   readwritemany|rwx
@@ -262,7 +274,7 @@ export const SYNONYMS: readonly (readonly string[])[] = lines(`
   host|host machine|主机|宿主机
   manage|management|管理
   process|进程
-  usage|consumption|utilization|utilisation|用量|使用率|利用率|eat|eating|hog|hogging|consume|consuming|占用|占了|吃了|用了多少|最吃|吃掉|耗
+  usage|consumption|utilization|utilisation|用量|使用率|利用率|水位|eat|eating|hog|hogging|consume|consuming|占用|占了|吃了|用了多少|最吃|吃掉|耗
   builtin|built in|initial|内置|自带
   automatic|automatically|自动
   gpu|gpus|显卡
