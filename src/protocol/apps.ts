@@ -48,6 +48,7 @@ type PhraseCode =
   | 'noVolume'
   | 'loopbackPort'
   | 'untaken'
+  | 'noController'
   | 'throughController'
   | 'unknownPortName'
   | 'unknownServicePort';

@@ -59,6 +59,11 @@ export interface Finding {
   /** Stays the same for as long as the fault lasts. */
   readonly id: string;
   readonly verdict: Verdict;
+  /**
+   * The problem is an image or a StorageClass that the author's own cluster may well have, so the file may be right. It still stops its
+   * pods here, until `remedyCommand` has provided a stand-in.
+   */
+  readonly isLackOfCluster?: boolean;
   /** The object or component at fault. */
   readonly subject: ObjectName;
   /** The other objects that fail because of it. */
@@ -88,8 +93,13 @@ export interface Finding {
   readonly commands: readonly string[];
 }
 
-/** Whether a finding is only a note because the file may be right, although requests fail in this cluster. */
-export const isLackOfCluster = ({ verdict, symptom }: Finding): boolean => verdict === 'note' && symptom?.code === 'ingressUntaken';
+/** Returns the verdict that the page shows. A lack of this cluster blames nobody, so it looks like a note. */
+export function shownVerdict({ verdict, isLackOfCluster }: Finding): Verdict {
+  return verdict === 'problem' && isLackOfCluster ? 'note' : verdict;
+}
+
+/** Whether a finding is the note on an Ingress that may be right, although its requests fail in this cluster. */
+export const lacksIngressController = ({ verdict, symptom }: Finding): boolean => verdict === 'note' && symptom?.code === 'ingressUntaken';
 
 export interface ImageUse {
   readonly image: string;

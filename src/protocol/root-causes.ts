@@ -97,6 +97,7 @@ interface Causes {
   memoryBytes: { limit: string; meant: string };
   commandQuotes: NoParams;
   commandOption: { option: string };
+  commandSubcommand: { word: string; image: string };
   commandNoShell: { word: string };
   commandMisspelt: { program: string; meant: string };
   commandBackground: { setting: string };
@@ -252,6 +253,7 @@ interface Causes {
   ruleVerb: { verb: string };
   ruleScope: { resource: string };
   accountUnused: { account: string; other: string; workload: string };
+  accountNamespace: { account: string; namespace: string; workload: string; other: string };
   accountRefused: { account: string; verb: string; resource: string };
   commandRefused: { account: string; verb: string; resource: string };
 

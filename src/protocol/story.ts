@@ -135,6 +135,8 @@ export interface Caption {
   readonly rejections?: readonly Rejection[];
   /** The action failed because of a limit of the simulator. */
   readonly isNotSimulated?: boolean;
+  /** The action is stuck only on something that this cluster lacks. */
+  readonly isLackOfCluster?: boolean;
   /** Precedes the sentence, if the story has evicted the pods of a node that had been silent for this long. */
   readonly eviction?: { readonly node: string; readonly seconds: number };
   /** Follows the sentence, if the story has preempted pods. Bare pods have no controller that would replace them. */

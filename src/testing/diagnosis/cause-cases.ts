@@ -370,6 +370,7 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
   memoryBytes: [marks('400', [pod({ resources: { limits: { memory: '400' } } })])],
   commandQuotes: [marks('command', [pod({ command: ['“sleep”', '“900”'] })])],
   commandOption: [marks('command', [pod({ image: 'astudent/menu:v1', command: ['--workers', '2'] })])],
+  commandSubcommand: [marks('command', [pod({ image: 'minio/minio', command: ['server', '/tmp'] })])],
   commandNoShell: [marks('command', [pod({ image: 'astudent/menu:v1', command: ['exec', 'serve-all'] })])],
   commandMisspelt: [marks('pyhton', [pod({ image: 'astudent/menu:v1', command: ['pyhton', 'app.py'] })])],
   commandBackground: [marks('command', [pod({ command: ['nginx'] })])],
@@ -660,6 +661,15 @@ export const CAUSE_CASES: Readonly<Record<CauseCode, readonly [Case, ...Case[]]>
     marks('RoleBinding', [
       object(RBAC, 'Role', { rules: [{ apiGroups: [''], resources: ['nodes'], verbs: ['list'] }] }),
       object(RBAC, 'RoleBinding', { roleRef: { kind: 'Role', name: 'menu' }, subjects: [{ kind: 'User', name: 'cook' }] }),
+    ]),
+  ],
+  accountNamespace: [
+    marks('kube-public', [
+      pod({}),
+      object(RBAC, 'RoleBinding', {
+        roleRef: { kind: 'ClusterRole', name: 'view' },
+        subjects: [{ kind: 'ServiceAccount', name: 'default', namespace: 'kube-public' }],
+      }),
     ]),
   ],
   accountUnused: [

@@ -1,6 +1,7 @@
 // The tables were measured with Redis 8.8.0 and nginx 1.31.1 from conda-forge, and PostgreSQL 15.18 from Debian 12. A server `runs` if its
 // first process was still alive after half a second, and `detaches` if that had exited with 0 and left another. Under curl, Redis and
-// PostgreSQL both closed the connection without an answer. The rows about an entrypoint follow the images' documentation.
+// PostgreSQL both closed the connection without an answer. PostgreSQL was run without an entrypoint as root and as a user, with
+// a data directory that was empty, missing or initialised. The steps of an entrypoint follow the images' documentation.
 import { beforeAll, expect, test } from 'vitest';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { CauseCode } from '#protocol/root-causes.ts';
@@ -62,6 +63,14 @@ const OTHERS: readonly (readonly [container: object, Result, file?: string])[] =
   [
     { ...postgres(15), ...AS_POSTGRES, command: ['postgres'] },
     NO_SETTINGS('/var/lib/postgresql/data/postgresql.conf', 'commandSkipsEntrypoint'),
+  ],
+  [
+    { ...postgres(15), ...AS_POSTGRES, command: ['postgres', '-D', '/var/lib/postgresql/data/own'] },
+    [2, 'could not access directory "/var/lib/postgresql/data/own": No such file or directory', 'commandSkipsEntrypoint'],
+  ],
+  [
+    { ...postgres(15), ...AS_POSTGRES, command: ['postgres', '-c', `config_file=${FILE}`] },
+    [1, '"/var/lib/postgresql/data" is not a valid data directory', 'commandSkipsEntrypoint'],
   ],
   [{ ...postgres(15), args: ['-c', 'config_file=/etc/postgresql/own.conf'] }, NO_SETTINGS('/etc/postgresql/own.conf', 'processFile')],
   [{ ...postgres(15), args: ['postgres', '-c', `config_file=${FILE}`] }, 'runs'],

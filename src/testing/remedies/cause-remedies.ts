@@ -236,6 +236,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   memoryBytes: [follow(retype('"400"', '"400Mi"'))],
   commandQuotes: [follow(container({ command: SLEEP }))],
   commandOption: [follow(container({ command: null, args: ['--workers', '2'] }))],
+  commandSubcommand: [follow(container({ command: null, args: ['server', '/tmp'] }))],
   commandNoShell: [follow(container({ command: ['sh', '-c', 'exec serve-all'] }))],
   commandMisspelt: [follow(retype('pyhton', 'python'))],
   commandBackground: [follow(container({ command: ['nginx', '-g', 'daemon off;'] }))],
@@ -444,6 +445,7 @@ export const CAUSE_REMEDIES: Readonly<Record<CauseRemedy, Row>> = {
   ruleVerb: [follow(retype('"read"', '"get"'))],
   ruleScope: [follow(retype('"kind":"Role', '"kind":"ClusterRole'))],
   accountUnused: [follow(retype('"name":"default"', '"name":"menu"'))],
+  accountNamespace: [follow(retype('"namespace":"kube-public"', '"namespace":"default"'))],
   accountRefused: [follow(grant('view'), recreate('menu'))],
   commandRefused: [follow(grant('view'), recreate('menu'))],
 

@@ -14,10 +14,16 @@ import { CLUSTER_RULES, EXAMINED_RESOURCES, applyRules, settingFindings } from '
 import { withSkippedStep } from './skipped-steps.ts';
 import { workloadFailures } from './workloads/workload-findings.ts';
 
-const RANKS: Readonly<Record<Verdict, number>> = { problem: 0, note: 2, notSimulated: 3 };
+const RANKS: Readonly<Record<Verdict, number>> = { problem: 0, note: 3, notSimulated: 4 };
+const LACK_RANK = 1;
+const STOPPING_LIMIT_RANK = 2;
 
-/** A limit of the simulator that stops something comes right after the problems. */
-const rankOf = ({ verdict, symptom }: Finding): number => (verdict === 'notSimulated' && symptom ? 1 : RANKS[verdict]);
+/** After the user's mistakes come the lacks of this cluster, and then the limits of the simulator that stop something. */
+function rankOf({ verdict, symptom, isLackOfCluster }: Finding): number {
+  if (verdict === 'problem' && isLackOfCluster) return LACK_RANK;
+  return verdict === 'notSimulated' && symptom ? STOPPING_LIMIT_RANK : RANKS[verdict];
+}
+
 const ranked = (findings: readonly Finding[]): readonly Finding[] => merged(findings).toSorted((a, b) => rankOf(a) - rankOf(b));
 
 /** Turns a problem into a limit of the simulator, if it may follow from a step or a program that did not run. */

@@ -3,7 +3,7 @@ import { editDistance } from '#lib/base/edit-distance.ts';
 import { groupBy } from '#lib/base/group-by.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import type { RuleCause } from '#protocol/root-causes.ts';
-import { COMPONENT_KIND, isLackOfCluster } from '#protocol/diagnosis.ts';
+import { COMPONENT_KIND, lacksIngressController } from '#protocol/diagnosis.ts';
 import type { FieldName, Finding, ObjectName } from '#protocol/diagnosis.ts';
 import type { Symptom, SymptomCode } from '#protocol/symptoms.ts';
 import { byKind } from '#sim/api/kinds/index.ts';
@@ -15,7 +15,10 @@ export { templateOf };
 
 /** The parts of a finding that a rule knows. The verdict is `problem` unless it says otherwise. */
 export interface Details extends Partial<
-  Pick<Finding, 'verdict' | 'symptom' | 'pods' | 'fix' | 'remedyCommand' | 'guessedCommand' | 'triedWorkload' | 'commands'>
+  Pick<
+    Finding,
+    'verdict' | 'isLackOfCluster' | 'symptom' | 'pods' | 'fix' | 'remedyCommand' | 'guessedCommand' | 'triedWorkload' | 'commands'
+  >
 > {
   readonly cause?: RuleCause | undefined;
   readonly fields?: readonly FieldName[] | undefined;
@@ -102,7 +105,7 @@ export function findingOfSubject(subject: ObjectName, { cause, fields = [], ...d
 export const isBlocking = ({ verdict, symptom }: Finding): boolean => verdict === 'problem' || (verdict === 'notSimulated' && !!symptom);
 
 /** Whether requests fail because of a finding, also if only this cluster lacks something. */
-export const stopsRequests = (finding: Finding): boolean => isBlocking(finding) || isLackOfCluster(finding);
+export const stopsRequests = (finding: Finding): boolean => isBlocking(finding) || lacksIngressController(finding);
 
 /** Adds an object that fails because of a finding. */
 export function affecting(finding: Finding, object: ApiObject): Finding {

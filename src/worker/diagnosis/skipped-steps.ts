@@ -10,7 +10,7 @@ import {
 import { type CommandLine, KUBECTL } from '#workstation/kubectl/messages.ts';
 import { OPERATOR_STEP, type StepEffect, nameOfUnknownSecret, shortStep } from '#lib/kubernetes/skipped-step.ts';
 import { skippedStepOf } from '#lib/kubernetes/step-effects.ts';
-import { type Finding, isLackOfCluster } from '#protocol/diagnosis.ts';
+import { type Finding, lacksIngressController } from '#protocol/diagnosis.ts';
 import type { RuleCause } from '#protocol/root-causes.ts';
 import type { KubectlState } from '#workstation/actor.ts';
 import type { ClusterReader } from '../reading/cluster-reader.ts';
@@ -195,7 +195,7 @@ function findStep(cluster: ClusterReader, findMissing: FindMissing): MissingStep
 
 /** Takes the blame from the user if a problem follows from a skipped step. */
 export function withSkippedStep(cluster: ClusterReader, finding: Finding): Finding {
-  if (finding.verdict !== 'problem' && !isLackOfCluster(finding)) return finding;
+  if (finding.verdict !== 'problem' && !lacksIngressController(finding)) return finding;
   const params = findStep(cluster, (consequences, step) => consequences.inFinding?.(finding, step));
   const { kind, name } = finding.subject;
   return params

@@ -1,6 +1,6 @@
 // Brings a copy of the cluster to rest, and finds out what the trials need to know about the application in it.
 import { SECOND_US } from '#lib/base/time.ts';
-import { COMPONENT_KIND, isLackOfCluster, type Finding } from '#protocol/diagnosis.ts';
+import { COMPONENT_KIND, lacksIngressController, type Finding } from '#protocol/diagnosis.ts';
 import { TRIAL_LIMITS } from '#protocol/trials.ts';
 import type { AssumedProgram, TrialObstacle, TrialSettings } from '#protocol/trials.ts';
 import type { Ingress } from '#sim/api/generated/types.ts';
@@ -68,7 +68,7 @@ function findFault(diagnosis: Diagnosis, workloads: readonly ApiObject[]): Trial
   const isEachServed = workloads.every((workload) => servicesOf(diagnosis.cluster, workload).length > 0);
   const stopsApplication = (finding: Finding): boolean => {
     const { verdict, subject, symptom, affected } = finding;
-    if (isLackOfCluster(finding)) return true;
+    if (lacksIngressController(finding)) return true;
 
     // If every workload has a Service, one that selects nothing and has no client belongs to something else.
     const isLeftOver = symptom?.code === 'selectsNothing' && affected.length === 0 && isEachServed;

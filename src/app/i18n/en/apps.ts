@@ -225,6 +225,7 @@ export default {
     wrongPort: 'Nothing listens on port {{port}}. The pods listen on {{listening}}.',
     throughController: 'through {{name}}',
     untaken: 'No controller has taken it.',
+    noController: 'This cluster has no ingress controller.',
     unknownPortName: 'The pods have no port named {{port}}.',
     unknownServicePort: 'Service {{name}} has no port {{port}}.',
   },

@@ -83,6 +83,7 @@ export default {
     memoryBytes: 'For mebibytes, write {{meant}}.',
     commandQuotes: 'Replace them with straight quotes.',
     commandOption: 'command replaces the image’s program. To pass options to that program, write args in place of command.',
+    commandSubcommand: 'command replaces the image’s program. To pass a subcommand to that program, write args in place of command.',
     commandNoShell: 'Start a shell: make the list sh, -c and the whole line.',
     commandMisspelt: 'On a real cluster this fails, unless the image has a program of that name. Write {{meant}}.',
     commandBackground: 'A container lives as long as its first process. Keep the server in the foreground: {{setting}}',
@@ -293,6 +294,7 @@ export default {
       'Rename it to {{meant}}. The image creates users and databases only in an empty data directory, so a volume that is already set up has to be replaced too.',
     variableOfSpring: 'Rename it to {{meant}}, unless your own settings or code read it.',
     accountUnused: 'If the role is for its pods, make the subject and the pod’s serviceAccountName agree.',
+    accountNamespace: 'Accounts of the same name in two namespaces are different accounts. Give the subject the namespace of the pods.',
     accountRefused: 'Bind a role that allows it. A RoleBinding counts only in its own namespace.',
     selectorTooWide: 'Some requests go to the wrong program. Select a label that only the pods of {{meant}} have.',
     sharedLabel:

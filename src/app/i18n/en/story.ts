@@ -401,6 +401,7 @@ export default {
   cause,
   done: 'Done',
   stuckBecause: 'Stuck: ',
+  lackOfCluster: 'Missing in this cluster: ',
   readyBut: 'All pods are ready, but ',
   notSimulated: 'Not simulated here: ',
   wayOn: {

@@ -205,6 +205,7 @@ export default {
     wrongPort: '没有程序监听端口 {{port}}，Pod 监听的是 {{listening}}。',
     throughController: '经由 {{name}}',
     untaken: '没有控制器处理它。',
+    noController: '这个集群没有 Ingress 控制器。',
     unknownPortName: 'Pod 没有名为 {{port}} 的端口。',
     unknownServicePort: 'Service {{name}} 没有端口 {{port}}。',
   },

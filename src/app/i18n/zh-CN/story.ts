@@ -363,6 +363,7 @@ export default {
   cause,
   done: '完成',
   stuckBecause: '卡住了：',
+  lackOfCluster: '这个集群还缺东西：',
   readyBut: '所有 Pod 都已就绪，但 ',
   notSimulated: '这里没有模拟：',
   wayOn: {

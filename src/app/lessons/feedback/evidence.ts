@@ -4,7 +4,7 @@ import { type FailedRun, type Refusal, explainRefusal } from '#app/advice/refusa
 import { adviceText } from '#app/advice/texts.ts';
 import { refusedObjectOf } from '#app/advice/verdict.ts';
 import { findError } from '#lib/kubernetes/messages/classify.ts';
-import { type Finding, isLackOfCluster } from '#protocol/diagnosis.ts';
+import { type Finding, lacksIngressController } from '#protocol/diagnosis.ts';
 import type { ObservedInput, UserInput } from '#protocol/index.ts';
 import { type GoalCheck, checkGoal, checkGoals, holdsFor } from '../goals/check.ts';
 import { type Goal, conditionsOf } from '../goals/goal.ts';
@@ -144,7 +144,7 @@ export async function findingOn(
 
   const { findings } = await open.cluster.query<'findings'>({ type: 'findings' });
   const explained = findings.filter(
-    (each) => (each.verdict === 'problem' || isLackOfCluster(each)) && (each.cause || each.symptom?.code !== 'incomplete'),
+    (each) => (each.verdict === 'problem' || lacksIngressController(each)) && (each.cause || each.symptom?.code !== 'incomplete'),
   );
   const related = explained.filter(isRelated);
   // The solution may have a fault too, such as the missing image of a task that shows a failed pull.

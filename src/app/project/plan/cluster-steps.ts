@@ -3,6 +3,7 @@ import { editDistance } from '#lib/base/edit-distance.ts';
 import { nearest } from '#lib/base/spelling.ts';
 import { ingressNginx } from '#lib/catalog/addons/ingress-nginx.ts';
 import { nginxGateway } from '#lib/catalog/addons/nginx-gateway.ts';
+import { KNOWN_STORAGE_CLASSES } from '#lib/kubernetes/storage-classes.ts';
 import { CSI_DRIVER, PROVISIONER_ALIASES, STAND_IN_HANDLE_PREFIX, isSimulatedDriver } from '#lib/kubernetes/storage-drivers.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { CommandLine } from '#protocol/index.ts';
@@ -22,11 +23,6 @@ import {
 import { type SupportStep, applying, applyingObject } from './steps.ts';
 import type { RenderedPart, Way } from './ways.ts';
 
-/** The classes that clouds and local clusters have. They tell a misspelt name from one that is only unknown. */
-const KNOWN_STORAGE_CLASSES =
-  `gp2 gp3 io1 io2 ebs-sc efs-sc nfs-sc hostpath local-path microk8s-hostpath longhorn default managed managed-csi
-  managed-premium azurefile standard-rwo standard-rwx premium-rwo premium-rwx do-block-storage csi-disk csi-nas csi-nfs csi-obs csi-sfs
-  alicloud-disk-ssd alicloud-disk-essd nfs-client nfs-csi`.split(/\s+/);
 const KNOWN_INGRESS_CLASSES = 'alb elb clb nlb slb cce gce traefik public kong haproxy azure-application-gateway'.split(' ');
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 

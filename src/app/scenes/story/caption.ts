@@ -45,9 +45,16 @@ function chainOf(workloads: readonly string[]): string {
 export const causeText = ({ code, params, kind, name }: Cause, i18n: Pick<I18n, 't'>): string =>
   i18n.t(`cause.${code}`, { ns: 'story', replace: { kind, name, ...params } });
 
+/** Returns the key of the words that come before a caption's cause. */
+function leadOfCause({ params, isNotSimulated, isLackOfCluster }: Caption): string {
+  if (isNotSimulated) return 'notSimulated';
+  if (isLackOfCluster) return 'lackOfCluster';
+  return params['variant'] === 'ready' ? 'readyBut' : 'stuckBecause';
+}
+
 /** With `isPlain`, the sentence has no term but the components' names, if the lessons' texts have such a one. */
 export function captionParts(caption: Caption, i18n: I18n, isPlain = false): readonly CaptionPart[] {
-  const { code, params, workloads, cause, note, rejections, isNotSimulated, assumed } = caption;
+  const { code, params, workloads, cause, note, rejections, assumed } = caption;
   const { eviction, preempted, toleratedNodes, skippedNodes, measured, leftovers } = caption;
   const t = i18n.t as unknown as (key: string | readonly string[], values?: object) => string;
   const values: Record<string, string | number> = { ...params };
@@ -67,7 +74,7 @@ export function captionParts(caption: Caption, i18n: I18n, isPlain = false): rea
   if (typeof params['seconds'] === 'number') values['time'] = durationText(params['seconds'], t);
   if (typeof params['bytes'] === 'number') values['size'] = formatBytes(params['bytes']);
   if (typeof params['milli'] === 'number') values['cpu'] = formatCpu(params['milli']);
-  const lead = isNotSimulated ? 'notSimulated' : params['variant'] === 'ready' ? 'readyBut' : 'stuckBecause';
+  const lead = leadOfCause(caption);
   const key = keyOf(captionKey(code), params, i18n);
   const keys = [...shouldRunKeys(caption), ...(isPlain ? [`lessons:plainCaption.${key}`] : []), `story:say.${key}`];
   const sentence = cause

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLesson } from '#app/lessons/state.ts';
+import { shownVerdict } from '#protocol/diagnosis.ts';
 import { showFindings, useFindings, useFindingsDialog } from '../actions/findings.ts';
 import { FindingCard } from '../diagram/findings/FindingCard.tsx';
 import { HiddenCause } from '../diagram/findings/HiddenCause.tsx';
@@ -31,8 +32,8 @@ export function ProblemCount({ isShort }: { readonly isShort: boolean }): React.
   const findings = useFindings((state) => state.findings);
   const { isOpen } = useFindingsDialog();
   useEffect(() => () => showFindings(false), []);
-  const verdict = findings[0]?.verdict ?? 'note';
-  const count = findings.filter((finding) => finding.verdict === verdict).length;
+  const verdict = findings[0] ? shownVerdict(findings[0]) : 'note';
+  const count = findings.filter((finding) => shownVerdict(finding) === verdict).length;
   const label = t(`count.${verdict}`, { count });
   return (
     <>

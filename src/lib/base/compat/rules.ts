@@ -139,7 +139,10 @@ export const RULES = {
   switchValues: 11,
   /** PostgreSQL needs a password even in the images from before February 2020. */
   earlyTags: 11,
-  /** In an image whose files are not known, `--workers`, `python app.py` and `exit` are taken for the names of programs or scripts. */
+  /**
+   * In an image whose files are not known, `--workers`, `python app.py` and `exit` are taken for the names of programs or scripts.
+   * So is a subcommand of a known entrypoint, such as minio's `server`.
+   */
   impossiblePrograms: 12,
   /**
    * Redis and PostgreSQL start whatever their command lines and files say, and pass an HTTP probe. Redis takes a `.conf` file as its first

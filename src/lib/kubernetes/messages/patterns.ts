@@ -127,6 +127,7 @@ export const ERROR_PATTERNS = [
 
 export const LOG_PATTERNS = [
   pattern('rootServer', /^"root" execution of the PostgreSQL server/m),
+  pattern('noDataDirectory', /^Run initdb or pg_basebackup|is not a valid data directory$/m),
   pattern('noSettingsFile', /(?:can't open config file|could not access the server configuration file) ['"](.+)['"]: No such file/, 'path'),
   pattern('refusedSetting', /^>>> '(.*)'\n(.+)/m, 'setting', 'reason'),
   pattern('rootUser', /((?:MYSQL|MARIADB)_USER)="root"/, 'variable'),

@@ -419,7 +419,9 @@ function planCommand(image: CatalogueImage, config: ContainerConfig, argv: reado
 
   // Without a command, the words may be meant for an entrypoint.
   const [program] = config.command;
-  const nameProblem = program === undefined || isGivenFile(program, runc) ? undefined : rulesOf(inputs).nameProblem(program);
+  // A user's build may have added any program to its base image.
+  const publicImage = config.baseImage === undefined ? image : undefined;
+  const nameProblem = program === undefined || isGivenFile(program, runc) ? undefined : rulesOf(inputs).nameProblem(program, publicImage);
   if (nameProblem !== undefined) return { ...NOT_STARTED, startError: nameProblem };
 
   const run = serverPlanOf(installedShell.get().runCommand(argv, host), image, config);

@@ -1,6 +1,7 @@
 // The rules by which a container's image and command line decide how it starts. An older cluster replaces them.
 import type { DatabaseImage } from '#lib/catalog/images/databases.ts';
 import type { CatalogueImage } from '#lib/catalog/images/entry.ts';
+import { isSubcommand } from '#lib/catalog/images/subcommands.ts';
 import { impossibleName } from '#lib/kubernetes/program-names.ts';
 import type { ExecRules } from '../../linux/host.ts';
 import type { ContainerConfig } from '../../wire/cri.ts';
@@ -35,14 +36,16 @@ export interface StartRules {
   readonly execRules?: ExecRules;
   /** The list of processes shows the last command of a script as PID 1, although the shell has stayed. */
   readonly hidesShells: boolean;
-  /** Returns runc's error for a program that no image has. */
-  readonly nameProblem: (program: string) => string | undefined;
+  /** Returns runc's error for a program that no image has, or that is only a subcommand in the given image. */
+  readonly nameProblem: (program: string, image?: CatalogueImage) => string | undefined;
   /** Servers check their command lines and files, and answer an HTTP probe only if they speak HTTP. */
   readonly checksServers: boolean;
 }
 
-function nameProblem(program: string): string | undefined {
-  if (impossibleName(program) === undefined) return undefined;
+function nameProblem(program: string, image?: CatalogueImage): string | undefined {
+  const isAbsent = impossibleName(program) !== undefined || (image !== undefined && isSubcommand(program, image.repository));
+  if (!isAbsent) return undefined;
+
   const reason = program.includes('/') ? `stat ${program}: no such file or directory` : 'executable file not found in $PATH';
   return `exec: ${JSON.stringify(program)}: ${reason}`;
 }

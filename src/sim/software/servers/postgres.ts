@@ -24,16 +24,28 @@ function missingFile(path: string): StartMode {
   return { lines: [`postgres: could not access the server configuration file "${path}": No such file or directory`], exitCode: 2 };
 }
 
+function missingDirectory(path: string): StartMode {
+  const advice = 'Run initdb or pg_basebackup to initialize a PostgreSQL data directory.';
+  return { lines: [`postgres: could not access directory "${path}": No such file or directory`, advice], exitCode: 2 };
+}
+
+function emptyDirectory(path: string): StartMode {
+  return { lines: [`FATAL:  "${path}" is not a valid data directory`, `DETAIL:  File "${path}/PG_VERSION" is missing.`], exitCode: 1 };
+}
+
 /** Only the entrypoint sets up a new data directory, and changes from root to the user postgres. */
 function startWithoutEntrypoint(words: readonly string[], process: ServerProcess): StartMode {
   const { user, environment, image, files, folder, nowUs } = process;
   if (user.uid === 0) return AS_ROOT;
 
-  const named = valueAfter(words, '-D') ?? environment.get('PGDATA') ?? databaseImageOf(image, 'postgres').directory;
-  const directory = absolute(named, folder);
+  const ofImage = databaseImageOf(image, 'postgres').directory;
+  const directory = absolute(valueAfter(words, '-D') ?? environment.get('PGDATA') ?? ofImage, folder);
   const path = `${directory}/postgresql.conf`;
   const mayBeSetUp = files.list(directory, nowUs).length > 0 || hasSettingsFile(path, process);
-  return mayBeSetUp ? 'foreground' : missingFile(path);
+  if (mayBeSetUp) return 'foreground';
+
+  if (directory !== ofImage && !files.isFolder(directory, nowUs)) return missingDirectory(directory);
+  return words.some((word) => CONFIG_FILE.test(word)) ? emptyDirectory(directory) : missingFile(path);
 }
 
 export function readPostgresSettings(argv: readonly string[], process: ServerProcess): StartMode {

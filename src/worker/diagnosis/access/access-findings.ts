@@ -11,6 +11,7 @@ import { hasOnlyUnknownClients } from '../../reading/unknown-clients.ts';
 import { isPreinstalled } from '../../reading/user-objects.ts';
 import { topOwnerOf } from '../../reading/owners.ts';
 import type { Examination } from '../examination.ts';
+import { accountNamespaceFinding } from './account-namespaces.ts';
 
 function ruleFindings(role: Role, rule: PolicyRule, path: string): readonly Finding[] {
   const { apiGroups = [], resources = [], verbs, resourceNames } = rule;
@@ -107,14 +108,17 @@ function scopeNotes(cluster: ClusterReader, binding: RoleBinding, role: Role): r
 
 /** Examines the rules of a Role or ClusterRole, once a binding grants it. */
 export function roleFindings({ cluster }: Examination, role: Role): readonly Finding[] {
-  if (isPreinstalled(role) || !bindingsIn(cluster).some((binding) => roleOf(cluster, binding) === role)) return [];
+  const bindings = isPreinstalled(role) ? [] : bindingsIn(cluster).filter((binding) => roleOf(cluster, binding) === role);
+  if (bindings.length === 0) return [];
 
   const findings = (role.rules ?? []).flatMap((rule, index) => [
     ...ruleFindings(role, rule, `rules[${index}]`),
     ...verbNotes(role, rule, `rules[${index}]`),
   ]);
-  // A rule that grants nothing does no harm to a program that never needs it.
-  const mayBeHarmless = findings.length > 0 && hasOnlyUnknownClients(cluster, role);
+  if (findings.length === 0) return [];
+
+  // A rule that grants nothing does no harm to a program that never needs it, and is not the cause while the role reaches no pod.
+  const mayBeHarmless = hasOnlyUnknownClients(cluster, role) || bindings.every((binding) => accountNamespaceFinding(cluster, binding));
   return mayBeHarmless ? findings.map((finding) => ({ ...finding, verdict: 'note' })) : findings;
 }
 
@@ -134,10 +138,11 @@ export function bindingFindings(examination: Examination, binding: RoleBinding):
   const role = roleOf(cluster, binding);
   if (!role) return [missingRoleFinding(cluster, binding)];
 
+  const ofNamespace = accountNamespaceFinding(cluster, binding);
   return [
+    ...(ofNamespace ? [ofNamespace] : unusedAccountNotes(cluster, binding)),
     ...examination.of(role).map((finding) => affecting(finding, binding)),
     ...subjectNotes(cluster, binding),
-    ...unusedAccountNotes(cluster, binding),
     ...scopeNotes(cluster, binding, role),
   ];
 }

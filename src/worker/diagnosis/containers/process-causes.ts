@@ -1,6 +1,9 @@
 // Follows the last error of a process, from its log or from the runtime, to the setting that provoked it.
 import type { FieldName } from '#protocol/diagnosis.ts';
 import type { Symptom } from '#protocol/symptoms.ts';
+import { shortName } from '#lib/catalog/images/reference.ts';
+import { pulledImage } from '#lib/catalog/images/registry.ts';
+import { isSubcommand } from '#lib/catalog/images/subcommands.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import type { Classified } from '#lib/kubernetes/messages/classify.ts';
 import { dataDirectoryCause } from '../storage/data-findings.ts';
@@ -53,8 +56,8 @@ function configurationCause(failed: ExaminedContainer, text: string, error: Know
   return { cause: { code: 'processConfig', params: { path, line } }, fields };
 }
 
-/** Explains a container that has not started, if no image could run the first word of its command. */
-function impossibleCommandCause({ container: { command, args }, at }: ExaminedContainer): Details | undefined {
+/** Explains a container that has not started, if its image could not run the first word of its command. */
+function impossibleCommandCause({ container: { command, args, image = '' }, at }: ExaminedContainer): Details | undefined {
   const [word = ''] = command ?? args ?? [];
   const fields = [at(command ? 'command' : 'args')];
   switch (impossibleName(word)) {
@@ -67,8 +70,11 @@ function impossibleCommandCause({ container: { command, args }, at }: ExaminedCo
     case 'option':
       // Options in `args` fail only in an image without an entrypoint, where they need a program before them.
       return command && { cause: { code: 'commandOption', params: { option: word } }, fields };
-    case undefined:
-      return undefined;
+    case undefined: {
+      const { repository } = pulledImage(image);
+      const params = { word, image: shortName(repository) };
+      return command && isSubcommand(word, repository) ? { cause: { code: 'commandSubcommand', params }, fields } : undefined;
+    }
   }
 }
 

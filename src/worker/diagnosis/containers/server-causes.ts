@@ -60,6 +60,7 @@ export function serverCause(failed: ExaminedContainer, logLines: readonly string
   const known = classifyMessage('log', logLines.join('\n'));
   switch (known?.code) {
     case 'rootServer':
+    case 'noDataDirectory':
       return skippedEntrypointCause(failed);
     case 'noSettingsFile':
       return missingFileCause(failed, known.params.path);

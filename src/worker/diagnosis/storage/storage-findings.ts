@@ -10,6 +10,7 @@ import type { Details } from '../finding.ts';
 import type { Examination } from '../examination.ts';
 import type { Symptom } from '#protocol/symptoms.ts';
 import { isAwaitedVolume, unknownVolumePlace } from '../scheduling/unknown-places.ts';
+import { cloudClassLack } from './cloud-classes.ts';
 import { nfsProvisionerCause } from './nfs-findings.ts';
 import { claimPluginSymptom, volumePluginSymptom } from './volume-symptoms.ts';
 
@@ -67,6 +68,12 @@ function provisionerCause(cluster: ClusterReader, claim: PersistentVolumeClaim, 
   return { verdict: 'notSimulated', cause: { code: 'unsimulatedProvisioner', params: { provisioner } }, fields };
 }
 
+function missingClassCause(cluster: ClusterReader, claim: PersistentVolumeClaim): Details {
+  const wanted = storageClassOf(claim);
+  const fix = similarName(wanted, namesOf(cluster.listAll('storageclasses'))) ?? defaultClassName(cluster);
+  return { cause: { code: 'noClass', params: { class: wanted } }, fields: [fieldOf(claim, CLASS)], fix };
+}
+
 function pendingCause(cluster: ClusterReader, claim: PersistentVolumeClaim): Details {
   const wanted = storageClassOf(claim);
   const classes = cluster.listAll('storageclasses') as readonly StorageClass[];
@@ -77,6 +84,9 @@ function pendingCause(cluster: ClusterReader, claim: PersistentVolumeClaim): Det
     const fix = similarName(volumeName, namesOf(ownVolumes(cluster)));
     return { cause: { code: 'noNamedVolume', params: { volume: volumeName } }, fields: [fieldOf(claim, 'spec.volumeName')], fix };
   }
+
+  const lack = cloudClassLack(cluster, claim);
+  if (lack) return { ...missingClassCause(cluster, claim), ...lack };
 
   const [nearest] = ownVolumes(cluster)
     .filter(({ metadata }) => !volumeName || metadata.name === volumeName)
@@ -90,8 +100,7 @@ function pendingCause(cluster: ClusterReader, claim: PersistentVolumeClaim): Det
     return nearest ? { fields } : { cause: { code: 'noVolume', params: { class: wanted || '""' } }, fields };
   }
 
-  const fix = similarName(wanted, namesOf(classes)) ?? defaultClassName(cluster);
-  return { cause: { code: 'noClass', params: { class: wanted } }, fields: [fieldOf(claim, CLASS)], fix };
+  return missingClassCause(cluster, claim);
 }
 
 /** Notes a claim that gets a new volume from the default class, while one that the user wrote stays available. */

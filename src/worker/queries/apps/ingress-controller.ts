@@ -96,7 +96,9 @@ export function foldIngressControllers(graph: Graph): ReadonlySet<string> {
     const keys = new Set([...own, ...withDependents(graph, installed)].map(({ key }) => key));
 
     const cards = [...graph.objects.values()];
-    const ingresses = cards.filter(({ kind, missing, problem }) => kind === 'Ingress' && !missing && problem?.code !== 'untaken');
+    const ingresses = cards.filter(
+      ({ kind, missing, problem }) => kind === 'Ingress' && !missing && problem?.code !== 'untaken' && problem?.code !== 'noController',
+    );
     const isReady = own.some(({ object }) => object.kind === 'Pod' && isPodReady(object as Pod));
     const needsCards = cards.some(({ key, problem, visitors }) => (visitors ? keys.has(visitors.target) : keys.has(key) && problem));
     if (needsCards) continue;

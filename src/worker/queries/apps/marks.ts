@@ -1,5 +1,5 @@
 // Marks the cards and links of the Apps view with the findings of their objects.
-import { type Finding, isLackOfCluster } from '#protocol/diagnosis.ts';
+import { type Finding, lacksIngressController } from '#protocol/diagnosis.ts';
 import type { Phrase } from '#protocol/index.ts';
 import { commandFindings } from '../../diagnosis/access/command-findings.ts';
 import type { Diagnosis } from '../../diagnosis/diagnosis.ts';
@@ -15,7 +15,8 @@ interface Mark {
   readonly links: readonly string[];
 }
 
-function markOf({ subject, symptom, cause, fields, pods }: Finding): Mark | undefined {
+function markOf(finding: Finding): Mark | undefined {
+  const { subject, symptom, cause, fields, pods } = finding;
   const { key } = subject;
   const otherEnd = fields.at(-1)?.key ?? '';
   switch (cause?.code) {
@@ -40,7 +41,7 @@ function markOf({ subject, symptom, cause, fields, pods }: Finding): Mark | unde
     case 'portName':
       return { key, problem: phrase('unknownPortName', symptom.params), links: pods };
     case 'ingressUntaken':
-      return { key, problem: phrase('untaken'), links: [] };
+      return { key, problem: phrase(lacksIngressController(finding) ? 'noController' : 'untaken'), links: [] };
     case 'missingKey':
       return { key: otherEnd, problem: phrase('missingKey', { key: symptom.params.entry }), links: [otherEnd] };
     case 'initRunning':
@@ -80,6 +81,6 @@ export function markProblems(graph: Graph, diagnosis: Diagnosis): void {
     if (!isTopWorkload && role !== 'service' && role !== 'entry' && role !== 'binding') continue;
 
     const findings = isTopWorkload ? [...diagnosis.failuresOf(object), ...commandFindings(diagnosis, object)] : diagnosis.of(object);
-    for (const finding of findings) if (finding.verdict === 'problem' || isLackOfCluster(finding)) markFinding(graph, finding);
+    for (const finding of findings) if (finding.verdict === 'problem' || lacksIngressController(finding)) markFinding(graph, finding);
   }
 }

@@ -1,5 +1,5 @@
 // Judges findings, and decides which of them must not cost a mark.
-import { type Finding, isLackOfCluster } from '#protocol/diagnosis.ts';
+import { type Finding, lacksIngressController } from '#protocol/diagnosis.ts';
 import type { Judgement, Reason } from '#protocol/review.ts';
 import type { CauseCode } from '#protocol/root-causes.ts';
 import type { SymptomCode } from '#protocol/symptoms.ts';
@@ -105,7 +105,7 @@ export function judgeFindings(examination: Examination, findings: readonly Findi
   // The findings of a single call have not been compared with the skipped steps yet.
   const explained = countsSkippedSteps ? findings.map((finding) => withSkippedStep(examination.cluster, finding)) : findings;
   const stopping = explained.filter((finding) => {
-    if (isLackOfCluster(finding)) return true;
+    if (lacksIngressController(finding)) return true;
     // A fault in a guessed folder is only a note, and would be a problem if the guess were right.
     if (finding.verdict === 'note') return doubtAbout(examination, finding)?.code === 'guessedCall';
     const isSkipped = countsSkippedSteps && finding.cause?.code === 'skippedStep';

@@ -52,6 +52,7 @@ export function findingOutcome(
     workloads: isWorkload ? [`${namespace}/${name}`] : workloads,
     ...(finding.cause && { cause: finding.cause }),
     ...(isNotSimulated && { isNotSimulated }),
+    ...(finding.verdict === 'problem' && finding.isLackOfCluster && { isLackOfCluster: true }),
   };
   return isNotSimulated ? { caption, finding, isProblem: true } : { ...outcome, caption };
 }

@@ -1,5 +1,5 @@
 // Completes the outcome of a successful action with the cluster's other findings.
-import type { Finding } from '#protocol/diagnosis.ts';
+import { type Finding, shownVerdict } from '#protocol/diagnosis.ts';
 import type { CaptionCode } from '#protocol/index.ts';
 import { isBlocking, objectName } from '../../diagnosis/finding.ts';
 import { isSpreadNote } from '../../diagnosis/scheduling/placement-notes.ts';
@@ -53,11 +53,22 @@ function openFindingOutcome(ending: Ending, finding: Finding): Outcome {
   return states.find(({ isProblem }) => isProblem) ?? findingOutcome(ending, finding);
 }
 
-function noteOf(ending: Ending, findings: readonly Finding[]): Finding | undefined {
+/** Returns the first finding that is about an object of the action. */
+function firstOfAction(ending: Ending, findings: readonly Finding[]): Finding | undefined {
   const touched = new Set([...changesOf(ending), ...lookedUp(ending)].map(({ object }) => objectName(object).key));
-  return findings.find(
-    (finding) => !isBlocking(finding) && [finding.subject, ...finding.affected, ...finding.fields].some(({ key }) => touched.has(key)),
-  );
+  return findings.find((finding) => [finding.subject, ...finding.affected, ...finding.fields].some(({ key }) => touched.has(key)));
+}
+
+function noteOf(ending: Ending, findings: readonly Finding[]): Finding | undefined {
+  const notes = findings.filter((finding) => !isBlocking(finding));
+  return firstOfAction(ending, notes);
+}
+
+/** States a mistake in the action's objects, which a lack of this cluster must not hide. */
+function mistakeOutcome(ending: Ending): Outcome | undefined {
+  const mistakes = ending.diagnosis.all().filter((finding) => shownVerdict(finding) === 'problem');
+  const mistake = firstOfAction(ending, mistakes);
+  return mistake && findingOutcome(ending, mistake);
 }
 
 /** Any action that adds or removes a workload's pods may break its spread. */
@@ -67,6 +78,7 @@ function spreadNoteOf(ending: Ending, findings: readonly Finding[]): Finding | u
 
 /** An uneventful story ends on the first open failure. Any other success gets its objects' first note, and counts the open problems. */
 export function withOtherFindings(outcome: Outcome, ending: Ending): Outcome {
+  if (outcome.caption.isLackOfCluster) return mistakeOutcome(ending) ?? outcome;
   if (outcome.isProblem) return outcome;
   const findings = ending.diagnosis.all();
   const { caption } = outcome;
@@ -76,6 +88,6 @@ export function withOtherFindings(outcome: Outcome, ending: Ending): Outcome {
 
   const ownNote = findings.length > 0 && TAKES_NOTE.has(caption.code) ? noteOf(ending, findings) : undefined;
   const note = (spreadNoteOf(ending, findings) ?? ownNote)?.cause;
-  const openProblems = findings.filter(({ verdict }) => verdict === 'problem').length;
+  const openProblems = findings.filter((finding) => shownVerdict(finding) === 'problem').length;
   return { ...outcome, caption: { ...caption, ...(note && { note }), ...(openProblems > 0 && { openProblems }) } };
 }

@@ -1,5 +1,5 @@
 // States where Services, Ingresses and routes lead, when no finding stops them.
-import { isLackOfCluster } from '#protocol/diagnosis.ts';
+import { lacksIngressController } from '#protocol/diagnosis.ts';
 import type { EndpointSlice, Ingress, Service } from '#sim/api/generated/types.ts';
 import type { ApiObject } from '#sim/api/meta.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
@@ -47,7 +47,7 @@ export const endpointsMeaning: Meaning = ({ object }, ending) => {
 };
 
 export const ingressMeaning: Meaning<Ingress> = ({ object }, { diagnosis }) => {
-  if (diagnosis.of(object).some(isLackOfCluster)) return done('ingress_noController', { name: nameOf(object), variant: 'stored' });
+  if (diagnosis.of(object).some(lacksIngressController)) return done('ingress_noController', { name: nameOf(object), variant: 'stored' });
 
   const { spec, status } = object;
   const address = status?.loadBalancer?.ingress?.[0]?.ip;

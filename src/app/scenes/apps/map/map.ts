@@ -77,6 +77,9 @@ function mainWayIn(waysIn: readonly AppObject[]): AppObject | undefined {
   return entry ?? named ?? working.find(isBalancer) ?? ofWebPort ?? working[0] ?? waysIn[0];
 }
 
+/** An Ingress that lacks only a controller may be right, so its edge is not broken. */
+const STATE_OF_WAY_IN: Readonly<Partial<Record<string, MapEdge['state']>>> = { untaken: 'broken', noController: 'idle' };
+
 /** Gives each namespace one card for the outside, with an edge to every Ingress, Gateway, and NodePort or LoadBalancer Service. */
 function entrances({ objects }: AppsAnswer, { cardIds }: MapCards, index: LinkIndex, visited: string | undefined): Addition {
   const waysIn = objects.filter((each) => cardIds.has(each.key) && (each.address?.entrance !== undefined || isOutermostEntry(each, index)));
@@ -94,7 +97,7 @@ function entrances({ objects }: AppsAnswer, { cardIds }: MapCards, index: LinkIn
     const address = hasSeveralBalancers && isBalancer(wayIn) ? outsideAddress : undefined;
     const outlet = entrance === undefined ? undefined : { id, calls: [], entrance, address };
     const isMainWayIn = waysIn.length > 1 && cards.some((card) => card.wayIn === wayIn);
-    const state = problem?.code === 'untaken' ? 'broken' : 'ok';
+    const state = (problem && STATE_OF_WAY_IN[problem.code]) ?? 'ok';
     return {
       id,
       from: outsideId(namespace),

@@ -4,7 +4,7 @@ import { explainerOfFinding } from '#app/explainers/links/findings.ts';
 import { translateHints } from '#app/i18n/hints.ts';
 import { isGuessNote } from '#app/scenes/findings/guesses.ts';
 import { subjectPrefix } from '#app/scenes/findings/words.ts';
-import { COMPONENT_KIND } from '#protocol/diagnosis.ts';
+import { COMPONENT_KIND, shownVerdict } from '#protocol/diagnosis.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { revealRange } from '../../actions/files/answers.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
@@ -119,7 +119,8 @@ export function FindingActions({ finding, fileId, onLeave }: ActionsProps): Reac
 export function FindingCard({ startsOpen, ...props }: ActionsProps & { readonly startsOpen: boolean }): React.JSX.Element {
   const { t } = useTranslation(['findings', 'story']);
   const [isOpen, setOpen] = useState(startsOpen);
-  const { subject, affected, cause, symptom, verdict, isUnexplained } = props.finding;
+  const { subject, affected, cause, symptom, isUnexplained } = props.finding;
+  const verdict = shownVerdict(props.finding);
   const { headline } = wordsOf(props.finding);
   const evidence = symptom?.logLines?.join('\n') ?? symptom?.message;
   const needsEvidence = isUnexplained || (!cause && !symptom?.rejections && props.finding.fix === undefined);

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { translateHints } from '#app/i18n/hints.ts';
 import { useLesson } from '#app/lessons/state.ts';
-import type { Finding } from '#protocol/diagnosis.ts';
+import { type Finding, shownVerdict } from '#protocol/diagnosis.ts';
 import type { Symptom, SymptomCode } from '#protocol/symptoms.ts';
 import { showTab } from '#app/state/selection.ts';
 import { ObjectLink } from '../../diagram/explanation/links.tsx';
@@ -60,7 +60,7 @@ interface ProblemCardProps {
 
 function toneOf({ code }: Symptom, finding: Finding | undefined): 'problem' | 'wait' | 'neutral' {
   if (finding?.verdict === 'notSimulated') return 'neutral';
-  return !finding || finding.verdict === 'note' || WAITS.has(code) ? 'wait' : 'problem';
+  return !finding || shownVerdict(finding) === 'note' || WAITS.has(code) ? 'wait' : 'problem';
 }
 
 function ProblemCard({ symptom, finding, namesPods, hasLogs }: ProblemCardProps): React.JSX.Element {

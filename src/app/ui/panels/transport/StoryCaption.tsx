@@ -61,9 +61,9 @@ export const CaptionText = memo(function CaptionText({ frame }: { readonly frame
 /** The icon before the caption: a wait's countdown, or the chapter's success or failure. */
 export function CaptionSign({ frame }: { readonly frame: StoryFrame }): React.JSX.Element | null {
   const shown = useWorld((state) => state.story);
-  const { note, leftovers, preempted, assumed } = frame.caption;
+  const { note, leftovers, preempted, assumed, isLackOfCluster } = frame.caption;
   const hasCaveat = Boolean(note ?? leftovers ?? preempted) || frame.caption.params['variant'] === 'lostPath';
-  const hasNote = useHasNoteInEditor(frame) || (frame.result === 'done' && hasCaveat);
+  const hasNote = useHasNoteInEditor(frame) || (frame.result === 'done' && hasCaveat) || isLackOfCluster === true;
   if (shown?.wait)
     return (
       <span className={styles['sign']}>

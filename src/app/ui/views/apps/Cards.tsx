@@ -66,7 +66,7 @@ export function BaseCard({ object, children, ...rest }: Props & Partial<React.Co
           {t('waitsForFinalizer', { finalizer: object.finalizer })}
         </Note>
       )}
-      {problem && <Note tone="bad">{format(problem)}</Note>}
+      {problem && <Note tone={problem.code === 'noController' ? 'warn' : 'bad'}>{format(problem)}</Note>}
       {children}
     </ObjectCard>
   );

@@ -9,6 +9,7 @@ import { Icon } from '#app/ui/kit/Icon.tsx';
 import { useSize } from '#app/ui/kit/useSize.ts';
 import { closeWithUndo } from './close.ts';
 import styles from './FileList.module.css';
+import { shownVerdict } from '#protocol/diagnosis.ts';
 
 type Row = FileRow<EditorFile>;
 type Mark = 'problem' | 'note';
@@ -21,8 +22,9 @@ function useMarks(): ReadonlyMap<string, Mark> {
   const refused = useAnswers((state) => state.answer?.problems);
   return useMemo(() => {
     const marks = new Map<string, Mark>();
-    for (const { places, verdict } of findings.filter((each) => each.verdict !== 'notSimulated'))
-      for (const { file } of places) if (marks.get(file.id) !== 'problem') marks.set(file.id, verdict === 'note' ? 'note' : 'problem');
+    for (const finding of findings.filter((each) => each.verdict !== 'notSimulated'))
+      for (const { file } of finding.places)
+        if (marks.get(file.id) !== 'problem') marks.set(file.id, shownVerdict(finding) === 'note' ? 'note' : 'problem');
     for (const { fileId } of refused ?? []) if (fileId !== undefined) marks.set(fileId, 'problem');
     return marks;
   }, [findings, refused]);

@@ -6,6 +6,7 @@ import { useCauseMarks } from '#app/ui/actions/findings.ts';
 import { useVerdict } from '#app/ui/actions/verdict.ts';
 import { wordsOf } from '#app/ui/diagram/findings/texts.ts';
 import { useLocated } from '#app/ui/diagram/findings/useLocated.ts';
+import { shownVerdict } from '#protocol/diagnosis.ts';
 
 interface Underline extends TextRange {
   readonly isNote: boolean;
@@ -24,7 +25,7 @@ export function useUnderlines(fileId: string): readonly Underline[] {
     const ofFindings = findings.flatMap((finding) =>
       finding.places
         .filter(({ file }) => file.id === fileId && finding.verdict !== 'notSimulated' && !verdicts.get(finding.id)?.refused)
-        .map(({ range }) => ({ ...range, isNote: finding.verdict === 'note', message: wordsOf(finding, language).headline })),
+        .map(({ range }) => ({ ...range, isNote: shownVerdict(finding) === 'note', message: wordsOf(finding, language).headline })),
     );
     const ofChart = notes.flatMap(({ place, verdict, sentence }) =>
       place?.fileId === fileId ? { ...place.range, isNote: verdict === 'note', message: sentence } : [],

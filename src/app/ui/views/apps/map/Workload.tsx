@@ -47,7 +47,7 @@ function Reason({ object, finding }: { readonly object: AppObject; readonly find
   return (
     finding &&
     !object.problem && (
-      <Note tone="bad" className={styles['problem']}>
+      <Note tone={finding.isLackOfCluster ? 'warn' : 'bad'} className={styles['problem']}>
         <PictureReason finding={finding} />
       </Note>
     )
@@ -165,7 +165,7 @@ export function Workload({ card, edges, isCalled, callFindings }: WorkloadProps)
         className={styles['workload']}
         controls={controls}
         highlight={isNow ? 'now' : undefined}
-        data-faulty={problem && ''}
+        data-faulty={problem && !problem.isLackOfCluster ? '' : undefined}
         {...(root.role === 'pod' && { 'data-testid': undefined })}
       >
         <Note className={styles['image']} title={images}>
