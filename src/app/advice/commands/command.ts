@@ -49,6 +49,25 @@ function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undef
   };
 }
 
+/** The end of a tag that the dot has been joined to, as in `-t shop:1.` */
+const JOINED_DOT = /(?<=\w)\.$/;
+
+/** Explains the usage text that Docker prints for a build without its folder, or for a command without its image or container. */
+function adviseOnDockerArgument(typed: string, stderr: string): CommandAdvice | undefined {
+  const [, command, usage = ''] = /^docker: 'docker ([a-z ]+)' requires \d+ arguments?\n\n(.*)/m.exec(stderr) ?? [];
+  if (command === undefined) return undefined;
+
+  if (command.endsWith('build')) {
+    const line = typed.trim();
+    const isAlone = !/[|;&<>#]/.test(line);
+    return { sentence: adviceText('command.noBuildFolder'), ...(isAlone && { fixed: `${line.replace(JOINED_DOT, '')} .` }) };
+  }
+
+  // `Usage:  docker logs [OPTIONS] CONTAINER` has `CONTAINER`.
+  const required = usage.replaceAll(/\[[^[\]]*\]/g, '').match(/\b[A-Z][A-Z_]+\b/g);
+  return required ? { sentence: adviceText('command.noDockerArgument', { found: command, meant: required.join(' ') }) } : undefined;
+}
+
 /** Mistakes that the line alone shows. `fix` replaces the match. */
 const SLIPS = [
   // `track in (stable,canary)` after `-l`.
@@ -81,6 +100,7 @@ export async function adviseOnCommand(typed: string, stderr: string, source: Nam
     adviseOnText(typed) ??
     adviseOnProgram(typed, stderr) ??
     adviseOnSeparator(typed, stderr) ??
+    adviseOnDockerArgument(typed, stderr) ??
     adviseOnSlip(typed) ??
     (await adviseOnKind(typed, stderr, source)) ??
     (await adviseOnNames(typed, stderr, source));

@@ -99,6 +99,21 @@ test.each<[text: string, line: number, says: string]>([
   expect(objectsOf(mistakes[0]?.mended?.())).toEqual(objectsOf(SHOP));
 });
 
+const FIRST_CONTAINER =
+  'apiVersion: v1\nkind: Pod\nmetadata:\n  name: shop\nspec:\n  containers:\n    - name: main\n      image: nginx:1.27\n';
+
+test.each([
+  '      env:\n        - name: GREETING\n          value: Welcome\n',
+  '      ports:\n        - containerPort: 80\n',
+  '      volumeMounts:\n        - name: data\n          mountPath: /data\n',
+  '      resources:\n        limits:\n          memory: 64Mi\n',
+])('a second container that is indented too far takes no lines of the first: %j', (fields) => {
+  const withSecond = (dash: number, image: number): string =>
+    `${FIRST_CONTAINER}${fields}${' '.repeat(dash)}- name: cache\n${' '.repeat(image)}image: redis:7\n`;
+
+  for (const image of [8, 10]) expect(findMistakes(withSecond(8, image), true)[0]?.mended?.()).toBe(withSecond(4, 6));
+});
+
 test('a gap that is left unfilled is not taken for a field without its colon', () => {
   const text = 'apiVersion: v1\nkind: Service\nmetadata:\n  name: site\nspec:\n  selector:\n    TODO\n  ports:\n    - port: 80\n';
   const mistakes = findMistakes(text, true);

@@ -43,7 +43,7 @@ interface Reading {
 }
 
 /** A missing field costs more than one change, so that `- nodePort` joins the item that has the `port`. */
-const COST = { column: 100, dash: 90, missingField: 120, emptyBlock: 60, unknownField: 230, misspeltField: 50, freeKey: 5 };
+const COST = { column: 100, dash: 90, soundLine: 40, missingField: 160, emptyBlock: 60, unknownField: 230, misspeltField: 50, freeKey: 5 };
 const BEAM_WIDTH = 16;
 /** A reading that is this far behind the best one is dropped. */
 const BEAM_MARGIN = 220;
@@ -86,7 +86,11 @@ function extend(previous: Reading, line: OutlineLine, isFlat: boolean): readonly
       if (step) readings.push({ ...step, cost: cost + step.cost, previous });
     cost += closingCost(open);
   }
-  return readings;
+
+  // A line that fits where it stands is less likely to be the mistake, so of two repairs the one that changes fewer such lines wins.
+  const isChanged = (reading: Reading): boolean => reading.cost - previous.cost >= COST.dash;
+  if (readings.every(isChanged)) return readings;
+  return readings.map((reading) => (isChanged(reading) ? { ...reading, cost: reading.cost + COST.soundLine } : reading));
 }
 
 function columnCost({ columns }: OpenBlock, column: number, leastColumn: number, isFlat: boolean): number {
@@ -146,7 +150,8 @@ function lookUp({ schema: owner, path }: Block, key: string, value: string): { r
   if (!isDeclared && additionalProperties === false) return { cost: isMisspelt(key, properties) ? COST.misspeltField : COST.unknownField };
   const schema = resolve(isDeclared ? properties[key] : additionalProperties);
   const isNumberForText = !isDeclared && schema.type === 'string' && /^(?:\d+|true|false)$/.test(value);
-  if (!fitsValue(schema, value) || isNumberForText) return { cost: COST.unknownField };
+  const isTextForAmount = !isDeclared && /\.resources\.(?:limits|requests)$/.test(path) && /^[a-z]/i.test(value);
+  if (!fitsValue(schema, value) || isNumberForText || isTextForAmount) return { cost: COST.unknownField };
   // A container may have a restartPolicy, but after the last container it is nearly always the pod's.
   const isRare = key === 'restartPolicy' && path.endsWith('.containers');
   if (shapeOf(owner) === undefined) return { schema, cost: 2 * COST.freeKey };

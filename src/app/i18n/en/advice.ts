@@ -174,6 +174,8 @@ export default {
     previousRemoved:
       'The kubelet keeps only the last container that has ended. Until the next one starts, that is the current one, so leave out --previous.',
     noPrevious: 'This container has not been restarted, so there is no earlier log. Leave out --previous.',
+    noBuildFolder: 'docker build needs the folder to build from. End the command with a space and a dot, which means this folder.',
+    noDockerArgument: 'docker {{found}} needs {{meant}} after its options.',
     createdImage: 'The image {{found}} looks misspelt. If you meant {{meant}}, change it with kubectl set image.',
   },
   mark: {

@@ -161,6 +161,8 @@ export default {
     similarNames: '找不到 {{found}}。相近的名称有：{{meant}}',
     previousRemoved: 'kubelet 只保留最近结束的那个容器。在下一个容器启动之前，它就是当前容器，所以请去掉 --previous。',
     noPrevious: '这个容器还没有重启过，所以没有更早的日志。请去掉 --previous。',
+    noBuildFolder: 'docker build 需要知道用哪个文件夹来构建。请在命令末尾加一个空格和一个点，点表示当前文件夹。',
+    noDockerArgument: 'docker {{found}} 的选项后面还需要写上 {{meant}}。',
     createdImage: '镜像 {{found}} 像是拼错了。如果应为 {{meant}}，请用 kubectl set image 修改。',
   },
   mark: { type: '这里需要：{{what}}', missing: '缺少字段 {{what}}。', unknown: '这里没有字段 {{what}}。', values: '只能是 {{what}}。' },
