@@ -59,6 +59,21 @@ test('Go deeper opens a folded step, and a released link to that step opens it t
   await expect(page.locator('[data-testid=explainer-stop][aria-current] h2')).toBeVisible();
 });
 
+test('Tab passes through the text without changing the step', async ({ page }) => {
+  await page.goto('./?explain=self-healing&lang=en#read');
+  await expectStop(page, 1);
+
+  const stops = page.getByTestId('explainer-stop');
+  await stops.first().getByRole('link').first().focus();
+  while ((await page.locator('#explainer-text :focus').count()) > 0) await page.keyboard.press('Tab');
+
+  await page.keyboard.press('Shift+Tab');
+  await expect(stops.first()).not.toBeInViewport();
+  await page.keyboard.press('Tab');
+  await expectAccessible(page, '#explainer-text');
+  await expectStop(page, 1);
+});
+
 test('someone who knows Docker skips its two topics with one press', async ({ page }) => {
   await page.goto('./?explain=containers&lang=en#read');
   await page.getByTestId('skip-docker').click();

@@ -31,10 +31,18 @@ test('a finding is counted and underlined until its fix is applied', async ({ pa
   await writeFile(page, LOCAL_IMAGE);
   await apply();
   await expect(page.getByTestId('finding-run')).toHaveText('Run minikube image load kiosk-api');
+  await expect(page.getByTestId('problem-count')).toHaveText('1 note');
   await page.getByTestId('finding-run').click();
   await page.getByTestId('skip-to-result').click();
   await expect(page.getByTestId('terminal-entry').last()).toContainText('loaded a stand-in');
   await expect(page.getByTestId('problem-count')).toHaveCount(0);
+
+  await page.getByTestId('monaco-editor').click();
+  await page.keyboard.press('Tab');
+  await expect(page.getByTestId('editor-exit')).toContainText('Esc');
+  await page.keyboard.press('Escape');
+  await expect(page.getByTestId('monaco-editor').locator(':focus')).toHaveCount(0);
+  await expect(page.getByTestId('editor-exit')).toBeEmpty();
 });
 
 test('a troubleshooting lesson shows the cause only on request', async ({ page }) => {

@@ -9,6 +9,7 @@ export default {
   closed: '{{name}} closed',
   renamePrompt: 'File name',
   text: 'Contents of {{name}}',
+  exit: 'Tab indents here. Press Esc to leave the editor.',
   list: {
     count_one: '{{count}} file',
     count_other: '{{count}} files',

@@ -9,6 +9,7 @@ export default {
   closed: '已关闭 {{name}}',
   renamePrompt: '文件名',
   text: '{{name}} 的内容',
+  exit: 'Tab 在这里用于缩进。按 Esc 可离开编辑区。',
   list: { count_other: '{{count}} 个文件', others: '其他 {{count}} 个文件', mark: { problem: '有问题', note: '有提醒' } },
   role: {
     kustomization: { name: 'Kustomize', about: '这是 kustomization 文件，列出了清单和要做的修改。“应用”会用 kubectl apply -k 来构建它。' },

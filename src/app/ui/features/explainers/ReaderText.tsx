@@ -36,7 +36,7 @@ function handleKey(event: KeyboardEvent): void {
   stepParagraph(direction);
 }
 
-/** A click or the focus chooses a paragraph. The buttons of a choice do that themselves. */
+/** A click chooses a paragraph, and the buttons of a choice do that themselves. The focus does not, since it may only be passing. */
 function chooseParagraph(event: Event): void {
   if (nameAt(event)) event.preventDefault();
   if (!(event.target instanceof Element) || event.target.closest('button')) return;
@@ -132,7 +132,7 @@ export function ReaderText({ explainer }: { readonly explainer: Explainer }): Re
     const { signal } = mounted;
     followScrolling(column, signal);
     lightNames(column, signal);
-    for (const type of ['click', 'focusin']) column.addEventListener(type, chooseParagraph, { signal });
+    column.addEventListener('click', chooseParagraph, { signal });
     globalThis.addEventListener('keydown', handleKey, { signal });
     return () => mounted.abort();
   }, [explainer, step]);

@@ -90,6 +90,8 @@ export function unfoldParagraph(index: number): void {
 export function followScrolling(column: HTMLElement, signal: AbortSignal): void {
   let lastTop = column.scrollTop;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The last input was Tab, after which the browser scrolls to the focus by itself. */
+  let isTabbing = false;
 
   function choose(): void {
     const direction = Math.sign(column.scrollTop - lastTop);
@@ -99,7 +101,7 @@ export function followScrolling(column: HTMLElement, signal: AbortSignal): void 
 
     const inSight = paragraphInSight(column);
     const index = shownIndexes(useReader.getState()).findLast((each) => each <= inSight) ?? 0;
-    const isScrolledByReader = !isOwn && useReader.getState().step !== 'check' && !signal.aborted;
+    const isScrolledByReader = !isOwn && !isTabbing && useReader.getState().step !== 'check' && !signal.aborted;
     if (isScrolledByReader && direction * (index - useReader.getState().paragraph) > 0) void showParagraph(index);
   }
 
@@ -108,5 +110,11 @@ export function followScrolling(column: HTMLElement, signal: AbortSignal): void 
     timer = setTimeout(choose, SCROLL_PAUSE_MS);
   }
 
+  function noteInput(event: Event): void {
+    isTabbing = event instanceof KeyboardEvent && event.key === 'Tab';
+  }
+
   column.addEventListener('scroll', onScroll, { signal, passive: true });
+  for (const type of ['keydown', 'wheel', 'pointerdown'])
+    globalThis.addEventListener(type, noteInput, { signal, passive: true, capture: true });
 }

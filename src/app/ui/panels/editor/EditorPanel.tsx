@@ -23,6 +23,7 @@ import { useHasMainBar } from '../../actions/task-bar.ts';
 import { toolsExplain } from '../../actions/task-on-screen.ts';
 import { type TerminalPlace, useLayout } from '../../actions/layout.ts';
 import { PanelBoundary } from '../../kit/PanelBoundary.tsx';
+import { WithExitHint } from './ExitHint.tsx';
 import { FileTabs } from './FileTabs.tsx';
 import { RoleNote } from './RoleNote.tsx';
 import { useFileList } from './files/useFileList.ts';
@@ -147,7 +148,7 @@ function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
           </Button>
         </div>
       )}
-      <div className={styles['text']}>
+      <WithExitHint>
         {loading.kind === 'ready' ? (
           <PanelBoundary name="Monaco" fallback={plain}>
             <loading.Full file={file} />
@@ -155,7 +156,7 @@ function Text({ file }: { readonly file: EditorFile }): React.JSX.Element {
         ) : (
           plain
         )}
-      </div>
+      </WithExitHint>
     </>
   );
 }
