@@ -38,8 +38,12 @@ async function open(task: object, setup: readonly string[] = [], behaviorVersion
   };
   const isLost = async (): Promise<boolean> =>
     !(await canBeFinished({ lesson, at: 0, session: await driver.save(), records: [] }, hostDriver()));
-  const ownChanges = async (): Promise<readonly string[]> =>
-    findOwnChanges({ lesson, at: 0, cluster: driver }, await observeInputs(driver, { setupInputs: setup.length, fromPosition: 0 }));
+  const ownChanges = async (): Promise<readonly string[]> => {
+    const inputs = await observeInputs(driver, { setupInputs: setup.length, fromPosition: 0 });
+    const solving = modes.playing.solvedAt && inputs.at(-1);
+    const past = inputs.map((input) => ({ ...input, hasSolvedTask: input === solving }));
+    return findOwnChanges({ lesson, at: 0, cluster: driver }, past);
+  };
   return { act, verdict, driver, isLost, modes, ownChanges };
 }
 
@@ -375,4 +379,15 @@ test.each([
   expect(await ownChanges()).toEqual(['web']);
   await act(second);
   expect(await ownChanges()).toEqual(left);
+});
+
+test('the presses of a button that together solve a task are no changes of your own', async () => {
+  const goal = { objects: { kind: 'deployment', name: 'web', where: { 'spec.replicas': 3 } } };
+  const solution = { run: `kubectl patch deployment web -p '{"spec":{"replicas":3}}'` };
+  const { act, ownChanges } = await open({ ask: 'Run three copies.', goal, solution }, [CREATE]);
+
+  await act('kubectl scale deployment web --replicas=2');
+  expect(await ownChanges()).toEqual(['web']);
+  expect(await act('kubectl scale deployment web --replicas=3')).toBe('solved');
+  expect(await ownChanges()).toEqual([]);
 });

@@ -18,6 +18,14 @@ function isAskedDeletion(name: string, given: readonly UserInput[]): boolean {
   return deletions.some((input) => mentions(textOf(input), name) || wordsOf(input).some((word) => SELECTING.test(word)));
 }
 
+/** Forgets the changes that a solving input has only continued, as the first two of three presses of a button that adds a replica. */
+function forgetStepsTowards(solving: PastInput, changes: Map<string, readonly PastInput[]>): void {
+  const objects = changedBy(solving);
+  const isStep = (past: PastInput): boolean =>
+    verbOf(past.input) === verbOf(solving.input) && changedBy(past).some((object) => objects.includes(object));
+  for (const [name, runs] of changes) if (runs.every(isStep)) changes.delete(name);
+}
+
 type LessonSoFar = Pick<OpenTask, 'lesson' | 'at' | 'cluster'>;
 
 /** Returns the names of what the student has deleted, changed or broken besides the actions of the tasks up to `at`. */
@@ -32,6 +40,7 @@ export async function findOwnChanges({ lesson, at, cluster }: LessonSoFar, input
     for (const name of createdBy(past)) changes.delete(name);
 
     const isGivenVerb = verbs.has(verbOf(past.input));
+    if (past.hasSolvedTask) forgetStepsTowards(past, changes);
     // A deletion that no task gives has only happened to come last.
     if (past.hasSolvedTask && (isGivenVerb || deletedBy(past).length === 0)) continue;
 
