@@ -109,6 +109,15 @@ test.each([
   expect([result, caption.code, caption.openProblems]).toEqual(['done', 'doneUpdated', openProblems]);
 });
 
+test('a request is the result, also if a read on its line is delivered with it', () => {
+  const cluster = new DiagnosedCluster();
+  cluster.outcomeOf(fileOf(...WEB));
+  cluster.host.handle({ type: 'input', input: { type: 'kubectl', args: ['get', 'pods'], files: [], looks: true } });
+
+  const outcome = cluster.outcomeOf({ type: 'kubectl', program: 'curl', args: ['http://172.18.0.2:30999'], files: [], looks: true });
+  expect(outcome.caption.code).toMatch(/^request_/);
+});
+
 describe('a setting without the effect that its author expects', () => {
   test('a DaemonSet names the tainted node that it leaves out', () => {
     const cluster = new DiagnosedCluster();

@@ -91,6 +91,17 @@ describe('a lack of this cluster', () => {
     expect(captionText(outcome)).toContain('no pod in its namespace has the labels app=apj');
   });
 
+  test('hides no missing Secret behind the pull that comes first', () => {
+    const env = [{ name: 'KEY', valueFrom: { secretKeyRef: { name: 'signings', key: 'key' } } }];
+    const secret = object('v1', 'Secret', { stringData: { key: 'walnut' } }, 'signing');
+    const cluster = new DiagnosedCluster();
+    const outcome = cluster.outcomeOf(apply(yamlOf(secret, running('api', { image: 'ledger-api:0.3', env }))));
+
+    expect(cluster.findings.map(summaryOf)).toEqual(['problem missingObject', 'note imageLocal']);
+    expect(cluster.findings[0]?.fix).toBe('signing');
+    expect(captionText(outcome)).toContain('signings');
+  });
+
   test('has its own mark in the Apps view, for an Ingress without a controller', () => {
     const cluster = new PageCluster();
     cluster.apply([...WEB, ingress({})], 30);

@@ -162,6 +162,7 @@ export default {
   visit_internal_pod: '{{host}} is the address of pod {{target}}. Your browser is outside the cluster, and has no route to pods.',
   visit_noAddress: 'The {{entry}} for {{host}} has no address, so the name leads nowhere.',
   visit_unknownHost: 'No Ingress or Gateway has the host {{host}}, and this browser reaches only the simulated cluster.',
+  visit_unknownHost_node: 'Your browser’s network does not know the name {{host}}. Use that node’s address: {{address}}',
   visit_noListener: 'Nothing listens on {{host}}: no port-forward runs there, and Docker publishes no such port.',
   visit_podSilent: 'The request was sent to pod {{pod}}, which did not accept the connection on port {{port}}.',
   visit_redirects: '{{host}} kept redirecting, so the browser gave up.',

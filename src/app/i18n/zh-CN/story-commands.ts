@@ -162,6 +162,7 @@ export default {
   visit_internal_pod: '{{host}} 是 Pod {{target}} 的地址。你的浏览器在集群之外，没有通往 Pod 的路由。',
   visit_noAddress: '{{host}} 对应的 {{entry}} 还没有地址，所以这个名字解析不出来。',
   visit_unknownHost: '没有哪个 Ingress 或 Gateway 使用主机名 {{host}}，而这个浏览器只能访问模拟的集群。',
+  visit_unknownHost_node: '浏览器所在的网络解析不了 {{host}} 这个名字。请改用该节点的地址：{{address}}',
   visit_noListener: '{{host}} 上没有程序监听：既没有 port-forward 在运行，Docker 也没有发布这个端口。',
   visit_podSilent: '请求被发给了 Pod {{pod}}，但它没有在端口 {{port}} 上接受连接。',
   visit_redirects: '{{host}} 不停地重定向，浏览器放弃了。',

@@ -33,6 +33,7 @@ import { withoutLateUpstream } from '../calls/late-upstreams.ts';
 import { failedMountCause } from '../storage/mount-causes.ts';
 import { nodeFailure } from '../cluster/node-findings.ts';
 import { pressureBehind } from '../cluster/pressure-findings.ts';
+import { missingSettings } from '../containers/missing-settings.ts';
 import { podSymptoms, waitSymptom } from './pod-symptoms.ts';
 import { preemptionCause } from '../scheduling/preempted-pods.ts';
 import { rejectionsOf } from '../scheduling/rejections.ts';
@@ -233,7 +234,11 @@ function follow(examination: Examination, workload: ApiObject, pod: Pod, observe
   const details = outdatedPodCause(examination, workload, pod, symptom) ?? causeOf(examination, workload, pod, symptom);
   const code = details?.cause?.code;
   const triedWorkload = isRejection(symptom) || code === 'volumeElsewhere' || code === 'predecessorPreempted' ? workloadOf(pod) : undefined;
-  return [findingOf(workload, { symptom, triedWorkload, commands: [describeCommand(pod), ...logs], ...details })];
+  const finding = findingOf(workload, { symptom, triedWorkload, commands: [describeCommand(pod), ...logs], ...details });
+
+  // The kubelet reads a container's settings only once it has the image, so a lack of this cluster would hide their faults.
+  const hidden = finding.isLackOfCluster ? missingSettings(cluster, pod) : [];
+  return [...hidden.flatMap((each) => follow(examination, workload, pod, each)), finding];
 }
 
 /** Follows each distinct symptom once, in the first pod that has it. */

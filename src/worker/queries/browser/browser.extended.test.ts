@@ -98,6 +98,7 @@ describe('a visit', () => {
     expect(visit(player, 'http://web/')).toMatchObject({ error: 'unresolved', reason: { code: 'visit_internal' } });
     expect(visit(player, 'http://localhost:8080/').reason?.code).toBe('visit_noListener');
     expect(visit(player, 'http://kubernetes.io/').reason?.code).toBe('visit_unknownHost');
+    expect(visit(player, 'http://node-1:30080/menu').reason?.params).toMatchObject({ address: 'http://172.18.0.2:30080/menu' });
 
     const { error, forward } = visit(player, addressOf(player, 'services/default/web'));
     expect([error, forward?.args]).toEqual(['timeout', ['port-forward', 'service/web', '8080:80']]);

@@ -121,7 +121,9 @@ export function machineOutcome(
   // Ticking Keep reloading does not start playback, so that input may be delivered together with the next command. So may a
   // script's skipped step, and a visit that has solved a lesson's task before it was played.
   const inputs = entries.filter(({ cause, body }) => cause === 0 && body.type !== 'browser-repeat' && body.type !== 'step-skipped');
-  const input = (inputs.find(({ body }) => body.type !== 'browser-visit') ?? inputs[0])?.body;
+  // A read gets its answer at once, so the next command of its line may be delivered with it too: `kubectl get pods; curl …`.
+  const lastRun = inputs.findLast(({ body }) => body.type === 'kubectl-run');
+  const input = (lastRun ?? inputs.find(({ body }) => body.type !== 'browser-visit') ?? inputs[0])?.body;
   const request = requestOutcome(kernel, entries);
   if (!input) return laterOomKill(kernel, entries) ?? request;
   if (!input.type.startsWith('kubectl-') && !input.type.startsWith('terminal-')) return undefined;

@@ -3,6 +3,7 @@ import { portOf } from '#lib/base/web-address.ts';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
 import { KUBECTL } from '#workstation/kubectl/messages.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
+import type { Node } from '#sim/api/generated/types.ts';
 import { namesHost } from '#workstation/browser/hosts.ts';
 import type { Visit } from '#workstation/browser/state.ts';
 import { NetworkState } from '../../connections/network-state.ts';
@@ -26,6 +27,17 @@ function success(cluster: ClusterReader, { url, pod, status, waypoints }: Visit)
   return done('visit_answered', params, [workloadOf(pod)]);
 }
 
+/** Gives the address to use in place of a node's name, which the browser's network does not know. */
+function nodeNameFailure(cluster: ClusterReader, url: URL): Outcome | undefined {
+  const node = cluster.get(`/registry/minions/${url.hostname}`) as Node | undefined;
+  const address = node?.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
+  if (address === undefined) return undefined;
+
+  const meant = new URL(url);
+  meant.hostname = address;
+  return problem('visit_unknownHost', { host: url.hostname, address: meant.href, variant: 'node' });
+}
+
 /** Explains an address that leads nowhere from outside the cluster. */
 function addressFailure(cluster: ClusterReader, { url, error }: Visit): Outcome | undefined {
   if (error !== 'unresolved' && error !== 'timeout') return undefined;
@@ -40,7 +52,7 @@ function addressFailure(cluster: ClusterReader, { url, error }: Visit): Outcome 
   const target = internalTarget(cluster, host);
   const variant = target?.kind === 'Pod' ? 'pod' : error === 'unresolved' ? 'name' : '';
   if (target) return problem('visit_internal', { host, target: target.metadata.name ?? '', variant });
-  return error === 'unresolved' ? problem('visit_unknownHost', { host }) : undefined;
+  return error === 'unresolved' ? (nodeNameFailure(cluster, new URL(url)) ?? problem('visit_unknownHost', { host })) : undefined;
 }
 
 export function visitFailure(cluster: ClusterReader, visit: Visit): Outcome {

@@ -60,6 +60,15 @@ const cannotStart =
     return stuck('stuckStart', why, reason === 'FailedMount' ? 'plugins' : 'run', reason);
   };
 
+/** A pod that still waits for its image has no message about its settings yet. */
+const missingSetting: Captioner<'missingObject' | 'missingKey'> = (symptom, context) => {
+  if (symptom.message !== undefined) return cannotStart('containerConfig')(symptom, context);
+
+  const { kind, name } = symptom.params;
+  const reason = symptom.code === 'missingKey' ? { why: 'noKey', source: kind, entry: symptom.params.entry } : { why: `no${kind}` };
+  return stuck('stuckStart', { ...reason, missing: name }, 'run', waitingReason(context.pod, 'ErrImagePull'));
+};
+
 const volume: Captioner<VolumeSymptomCode> = ({ code, params }, { pod }) =>
   pod?.spec?.nodeName ? stuck(`stuck_${code}`, params, 'plugins', 'FailedMount') : stuck(`stuck_${code}`, params, 'schedule', 'Pending');
 
@@ -105,8 +114,8 @@ const CAPTIONERS: { readonly [Code in SymptomCode]: Captioner<Code> } = {
   livenessProbe: says('pod_liveness', 'run', 'Unhealthy'),
   startupProbe: says('pod_startup', 'run', 'Unhealthy'),
   readinessProbe: says('stuckProbe', 'run', 'NotReady'),
-  missingObject: cannotStart('containerConfig'),
-  missingKey: cannotStart('containerConfig'),
+  missingObject: missingSetting,
+  missingKey: missingSetting,
   containerConfig: cannotStart('containerConfig'),
   mount: cannotStart('mount'),
 
