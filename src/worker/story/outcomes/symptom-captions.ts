@@ -65,7 +65,8 @@ const missingSetting: Captioner<'missingObject' | 'missingKey'> = (symptom, cont
   if (symptom.message !== undefined) return cannotStart('containerConfig')(symptom, context);
 
   const { kind, name } = symptom.params;
-  const reason = symptom.code === 'missingKey' ? { why: 'noKey', source: kind, entry: symptom.params.entry } : { why: `no${kind}` };
+  const reason: CaptionParams =
+    symptom.code === 'missingKey' ? { why: 'noKey', source: kind, entry: symptom.params.entry } : { why: `no${kind}` };
   return stuck('stuckStart', { ...reason, missing: name }, 'run', waitingReason(context.pod, 'ErrImagePull'));
 };
 
