@@ -19,6 +19,8 @@ export interface Hop {
   /** A short label that needs no translation, such as `Deployment`, `Pod` or `nginx:1.27`; may be empty. */
   readonly label: string;
   readonly failed: boolean;
+  /** Set on a write to etcd: the first few objects that its wave writes, each with a label for what changes. */
+  readonly written?: readonly { readonly key: string; readonly label: string }[];
 }
 
 export type WaitReason =
@@ -55,6 +57,8 @@ export interface Submission {
   readonly isDeletion: boolean;
   /** The number of objects, including the named one. */
   readonly count: number;
+  /** The telling field of a patch, such as `replicas: 5`. */
+  readonly field?: string | undefined;
   /** The stage of the API server that refused it. */
   readonly stage?: string;
 }

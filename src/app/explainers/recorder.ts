@@ -109,6 +109,12 @@ export class Recorder {
     return isPrepared ? action.position : undefined;
   }
 
+  /** Returns the position at which a stop ends, if the stops that were recorded after it only play its story on. */
+  continuedFrom(index: number): number | undefined {
+    const [own, ...later] = this.recorded.slice(index + 1);
+    return later.every(({ inputCount }) => inputCount === own?.inputCount) ? own?.endPosition : undefined;
+  }
+
   get lastEndPosition(): number {
     return this.recorded.at(-1)?.endPosition ?? 0;
   }

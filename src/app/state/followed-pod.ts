@@ -1,8 +1,9 @@
 // The pod that the story follows, and whether its node is drawn open. Pods are named by object keys, such as `pods/default/web-0`.
 import { create } from 'zustand';
-import type { PodSummary } from '#protocol/index.ts';
+import type { PodSummary, StoryStep } from '#protocol/index.ts';
+import { useClock } from './clock.ts';
+import { type ShownState, useShown } from './shown.ts';
 import { useWorld } from './store.ts';
-import type { WorldState } from './store.ts';
 
 interface PodChoice {
   /** The pod that the user prefers to the story's default. */
@@ -34,32 +35,38 @@ export function closePod(): void {
   usePodChoice.setState({ node: useWorld.getState().story?.opensNode ? 'closed' : 'story' });
 }
 
-function followedKey({ story }: WorldState, { chosen, node }: PodChoice): string | undefined {
-  const pods = story?.pods ?? [];
+/** A motion that begins in the middle of a story has no step at its start, where the step before it still decides. */
+const stepOf = ({ story, frame, snapshot }: ShownState): StoryStep | undefined => story ?? (snapshot && frame?.step);
+
+function followedKey(state: ShownState, { chosen, node }: PodChoice): string | undefined {
+  const pods = stepOf(state)?.pods ?? [];
   return chosen && (node === 'open' || pods.includes(chosen)) ? chosen : pods[0];
 }
 
 /** Returns the object key of the followed pod. It may not be stored yet. */
 export function useFollowedPod(): string | undefined {
   const choice = usePodChoice();
-  return useWorld((state) => followedKey(state, choice));
+  return useShown((state) => followedKey(state, choice));
 }
 
-function openPodOf(state: WorldState, choice: PodChoice): PodSummary | undefined {
+function openPodOf(state: ShownState, choice: PodChoice): PodSummary | undefined {
   const isReadable = !state.playing || state.pace.speed <= MAX_OPEN_SPEED;
-  const isOpen = choice.node === 'story' ? state.story?.opensNode && isReadable : choice.node === 'open';
-  const pod = isOpen ? state.model.pods.get(followedKey(state, choice)?.slice('pods/'.length) ?? '') : undefined;
+  const isPassed = state.snapshot !== undefined && useClock.getState().motion?.keepsNodesClosed;
+  const isOpen = choice.node === 'story' ? stepOf(state)?.opensNode && isReadable && !isPassed : choice.node === 'open';
+  // The inside of a node changes before its report has arrived.
+  const { model } = state.phase === 'reports' && state.cue ? state.cue.after : state;
+  const pod = isOpen ? model.pods.get(followedKey(state, choice)?.slice('pods/'.length) ?? '') : undefined;
   return pod?.node ? pod : undefined;
 }
 
 /** Returns the followed pod while its node is drawn open. */
 export function useOpenPod(): PodSummary | undefined {
   const choice = usePodChoice();
-  return useWorld((state) => openPodOf(state, choice));
+  return useShown((state) => openPodOf(state, choice));
 }
 
 /** Returns the name of the node that is drawn open. */
 export function useOpenNode(): string | undefined {
   const choice = usePodChoice();
-  return useWorld((state) => openPodOf(state, choice)?.node);
+  return useShown((state) => openPodOf(state, choice)?.node);
 }

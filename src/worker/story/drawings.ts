@@ -1,7 +1,9 @@
 // Decides what the Flow view draws for each step: the submitted object, the scheduler's decisions, and the pod that the story follows.
 import type { PodDecision, PodPart, StepDrawing, Submission, WaitReason } from '#protocol/index.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
+import type { ApiRequest } from '#sim/wire/api.ts';
 import { tracedAttempts } from '../reading/decisions.ts';
+import { patchedField } from '../reading/patched-field.ts';
 import { distinct, submittedObjects } from './choice.ts';
 import type { Group, GroupKind } from './group.ts';
 import { ofType } from './milestone.ts';
@@ -109,11 +111,18 @@ function describeSubmission(state: Submission['state'], { kind, name, verb }: Mi
   return { state, kind, name, count, isCreation: verb === 'create', isDeletion: verb === 'delete' || verb === 'terminate' };
 }
 
+/** Returns the field that the user's only request patches. The values of a Secret are not shown. */
+function submittedField(episode: readonly Milestone[]): string | undefined {
+  const [request, other] = ofType(episode, 'submit');
+  const isShown = request?.verb === 'patch' && request.kind !== 'Secret' && !other;
+  return isShown ? patchedField((request.entry.body as ApiRequest).body) : undefined;
+}
+
 /** Returns the object that a step sends, stores or refuses. */
 export function submissionOf({ kind, members }: Group, episode: readonly Milestone[]): Submission | undefined {
   if (kind === 'submit' || kind === 'store') {
     const { leading, count } = submittedObjects(members, episode);
-    return leading && describeSubmission(kind === 'submit' ? 'sent' : 'stored', leading, count);
+    return leading && { ...describeSubmission(kind === 'submit' ? 'sent' : 'stored', leading, count), field: submittedField(episode) };
   }
 
   const [refusal] = members;

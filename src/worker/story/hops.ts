@@ -2,10 +2,12 @@
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import type { TraceEntry } from '#sim/kernel/trace.ts';
+import { hasType } from '#sim/wire/message.ts';
 import type { Hop } from '#protocol/index.ts';
 import { describe } from '../presenters/index.ts';
 import { senderOf } from '../presenters/marks.ts';
 import { nearestCause } from '../reading/causes.ts';
+import { countKeys } from './choice.ts';
 import type { Group, GroupKind } from './group.ts';
 import { ofType } from './milestone.ts';
 import type { Milestone, MilestoneType } from './milestone.ts';
@@ -65,8 +67,8 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
     ['all', 'cni-del'],
     ['all', 'csi-node-unpublish-volume'],
   ],
-  start: [START, REQUEST],
-  restart: [START, REQUEST],
+  start: [START, REQUEST, WRITE],
+  restart: [START, REQUEST, WRITE],
   pullFailed: PULL,
   pullFailedAgain: PULL,
   stop: [['all', 'cri-stop-container']],
@@ -75,6 +77,8 @@ const WAVES: Partial<Readonly<Record<GroupKind, readonly Wave[]>>> = {
 const MAX_HOPS = 12;
 /** The number of milestones sampled to find MAX_HOPS distinct arrows. */
 const MAX_SAMPLES = 60;
+/** If a wave writes more objects than this, they travel as one. */
+const MAX_WRITTEN = 6;
 
 function hopOf(kernel: Kernel, entry: TraceEntry, label: string, failed: boolean): Hop {
   const { kind, refused } = describe(kernel, entry);
@@ -88,7 +92,7 @@ function hopOf(kernel: Kernel, entry: TraceEntry, label: string, failed: boolean
   };
 }
 
-/** Labels an arrow with the object's kind. Node-local calls get no label, because their endpoints identify them. */
+/** Labels an arrow with what its message carries: an object's kind, or the value that changes. Node-local calls get no label, because their endpoints identify them. */
 function labelOf(kernel: Kernel, milestone: Milestone, entry: TraceEntry): string {
   const isOnNode = [entry.from, entry.to].every(
     (actor) => instanceOf(kernel.actorId(actor)) !== '' && kindOf(kernel.actorId(actor)) !== 'etcd' && !isOnMachine(kernel.actorId(actor)),
@@ -96,6 +100,9 @@ function labelOf(kernel: Kernel, milestone: Milestone, entry: TraceEntry): strin
   if (isOnNode) return '';
 
   const { type } = milestone;
+  if (hasType(entry.body, 'watch-event')) return (entry.body.object as { readonly kind?: string } | undefined)?.kind ?? '';
+  if (type === 'scale' || type === 'autoscale') return `replicas: ${milestone.to}`;
+  if (type === 'bind') return `nodeName: ${milestone.node}`;
   if (type === 'schedule') return 'Binding';
   if (type === 'ready' || type === 'start') return type === 'ready' ? 'Ready' : 'Running';
   if (type === 'takeover') return 'Lease';
@@ -103,15 +110,40 @@ function labelOf(kernel: Kernel, milestone: Milestone, entry: TraceEntry): strin
   return 'pod' in milestone ? 'Pod' : '';
 }
 
+/** Example: one request stands for those that create three pods, so its label is `Pod ×3`. */
+function countedLabel(label: string, members: readonly Milestone[]): string {
+  const count = label === 'Pod' ? countKeys(members.filter((each) => 'pod' in each)) : 1;
+  return count > 1 ? `${label} ×${count}` : label;
+}
+
+function writtenBy(kernel: Kernel, members: readonly Milestone[], write: TraceEntry): NonNullable<Hop['written']> {
+  const labels = new Map(members.toReversed().map((milestone) => [milestone.key, labelOf(kernel, milestone, write)]));
+  return labels.size > MAX_WRITTEN ? [] : [...labels].map(([key, label]) => ({ key, label }));
+}
+
 function waveOf(kernel: Kernel, members: readonly Milestone[], message: string, failed: boolean): readonly Hop[] {
+  const samples = members.slice(0, MAX_SAMPLES);
   const hops = new Map<string, Hop>();
-  for (const milestone of members.slice(0, MAX_SAMPLES)) {
+
+  for (const milestone of samples) {
     const type = message === 'image-request' ? milestone.entry.body.type.replace('-response', '') : message;
     const entry = nearestCause(kernel, milestone.entry, type);
     const route = `${entry?.from}>${entry?.to}`;
-    if (entry && hops.size < MAX_HOPS && !hops.has(route)) hops.set(route, hopOf(kernel, entry, labelOf(kernel, milestone, entry), failed));
+    if (!entry || hops.size >= MAX_HOPS || hops.has(route)) continue;
+
+    const label = labelOf(kernel, milestone, entry);
+    const isForAll = milestone.type === 'notice' || (milestone.type === 'create' && message !== 'watch-event');
+    const hop = hopOf(kernel, entry, isForAll ? countedLabel(label, members) : label, failed);
+    hops.set(route, message === 'etcd-txn' ? { ...hop, written: writtenBy(kernel, samples, entry) } : hop);
   }
   return [...hops.values()];
+}
+
+/** Divides the controllers' work into two acts if one controller writes an object, and another reacts to that with pods. */
+function controllerActs(members: readonly Milestone[]): readonly (readonly Milestone[])[] {
+  const pods = members.filter((each) => 'pod' in each);
+  const owners = members.filter((each) => !('pod' in each));
+  return members[0] === owners[0] && pods.length > 0 ? [owners, pods] : [members];
 }
 
 function setupWaves(kernel: Kernel, members: readonly Milestone[]): readonly (readonly Hop[])[] {
@@ -125,14 +157,18 @@ function setupWaves(kernel: Kernel, members: readonly Milestone[]): readonly (re
 export function wavesOf(kernel: Kernel, { kind, members: all, toPosition }: Group): readonly (readonly Hop[])[] {
   const members = all.filter(({ position }) => position <= toPosition);
   if (kind === 'setup') return setupWaves(kernel, members);
+
+  const listedWaves = (act: readonly Milestone[]): readonly (readonly Hop[])[] =>
+    (WAVES[kind] ?? [REQUEST, WRITE]).map(([of, message]) => {
+      const some = of === 'all' ? act : act.filter(({ type }) => of.includes(type));
+      // The report of a failure is a request that succeeds, so only the failed pull itself is drawn as one.
+      return waveOf(kernel, some, message, message === 'cri-pull-image-response');
+    });
+
   const waves =
     kind === 'round' || kind === 'repeat'
       ? [members.filter(unblocksController), members.filter(isPodChange)].map((some) => waveOf(kernel, some, 'api-request', false))
-      : (WAVES[kind] ?? [REQUEST, WRITE]).map(([of, message]) => {
-          const some = of === 'all' ? members : members.filter(({ type }) => of.includes(type));
-          // The report of a failure is a request that succeeds, so only the failed pull itself is drawn as one.
-          return waveOf(kernel, some, message, message === 'cri-pull-image-response');
-        });
+      : (kind === 'controllers' ? controllerActs(members) : [members]).flatMap(listedWaves);
   return waves.filter((wave) => wave.length > 0);
 }
 

@@ -186,6 +186,7 @@ export default {
     moreNodes: '{{nodes}} more',
   },
   verdict: {
+    fits: 'The pod fits here',
     hidden: 'Ruled out',
     open: 'Open this decision in Scheduling',
     request: 'Asks {{amount}}',

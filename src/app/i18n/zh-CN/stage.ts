@@ -171,6 +171,7 @@ export default {
     moreNodes: '另有 {{nodes}} 个',
   },
   verdict: {
+    fits: '放得下这个 Pod',
     hidden: '已排除',
     open: '在调度视图中打开这次决策',
     request: '请求 {{amount}}',

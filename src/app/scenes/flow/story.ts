@@ -57,6 +57,12 @@ export function arrowsOf(scene: Scene, waves: Waves): readonly Arrow[] {
   });
 }
 
+/** Leaves out each arrow whose two ends a later one connects again. */
+export function latestArrows(arrows: readonly Arrow[], isEitherWay = false): readonly Arrow[] {
+  const endsOf = ({ hop: { from, to } }: Arrow): string => (isEitherWay && to < from ? `${to} ${from}` : `${from} ${to}`);
+  return [...new Map(arrows.map((arrow) => [endsOf(arrow), arrow])).values()];
+}
+
 const LABELS_MAX = 4;
 const LABEL = { letter: 7, sides: 18, widest: 170, height: 20 } as const;
 
@@ -68,8 +74,9 @@ export function labelsOf(
 ): readonly (Point & { readonly arrow: Arrow })[] {
   // In the low variant the gutter is too narrow for a label.
   const hasRoom = ({ from, to }: Hop): boolean => scene.variant !== 'low' || anchorOf(scene, from)?.tile === anchorOf(scene, to)?.tile;
-  const labelled = arrows
-    .filter(({ hop }) => hop.label !== '' && hasRoom(hop))
+  // The rows of etcd show what a write has changed in each of several objects.
+  const labelled = latestArrows(arrows, true)
+    .filter(({ hop }) => hop.label !== '' && hasRoom(hop) && (hop.written?.length ?? 0) < 2)
     .filter(({ hop }, i, all) => all.findIndex((other) => other.hop.label === hop.label) === i)
     .slice(0, LABELS_MAX);
   const capsules = labelled.map(({ hop, curve }) => ({

@@ -78,6 +78,8 @@ export interface Motion {
   readonly durationMs: number;
   /** The lanes as they are at its end. */
   readonly lanes: Lanes | undefined;
+  /** Flow opens no node in it, because the node would close again before the motion rests. */
+  readonly keepsNodesClosed?: boolean;
 }
 
 export type Phase = 'says' | 'travels' | 'reports' | 'arrived';

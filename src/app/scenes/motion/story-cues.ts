@@ -1,21 +1,21 @@
 // The motion of any view but Cluster: one cue for each story step, in which its messages travel wave by wave.
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { StoryFrame, StoryStep, ViewId } from '#protocol/index.ts';
-import { NEW_ROW_MS, newOwnedKeys } from '../flow/new-rows.ts';
+import { TURN_MS, turnsUpTo } from '../flow/turns.ts';
 import { type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
 import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
 import { sectionChangeMs } from './section-changes.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** The travel of one wave of messages, and that of an object through the API server's stages. */
-const TRAVEL_MS = { wave: 700, apiStages: 1_800 };
+const TRAVEL_MS = { wave: 850, apiStages: 1_800 };
 /** The sender lights up before its messages leave. The page also draws the step's caption and marks in this time. */
 const SAY_MS = 400;
-/** The scheduler's scores are read, and it picks its nodes one after another, before its bindings leave. */
-const DECIDING_MS = 2_400;
-const HOLD_MS = { usual: 600, withoutTravel: 1_100, unseen: 120, wait: 2_000, build: 3_000 };
+const HOLD_MS = { usual: 600, delivery: 1_500, withoutTravel: 1_100, unseen: 120, wait: 2_000, build: 3_000 };
 /** The messages arrive within this share of the time in which their caption is read. */
 const TRAVEL_SHARE = 0.7;
+/** A step that stays inside a closed node has little to show, and gets this share of its length. */
+const CLOSED_NODE_SHARE = 0.15;
 
 function travelMsOf({ submission, waves }: StoryStep): number {
   return submission && submission.state !== 'sent' ? TRAVEL_MS.apiStages : waves.length * TRAVEL_MS.wave;
@@ -26,6 +26,15 @@ function reportShareOf({ part, waves }: StoryStep): number | undefined {
   const last = waves.findLastIndex((hops) => hops.some(({ from, to }) => instanceOf(to) !== '' && instanceOf(to) === instanceOf(from)));
   return part && last >= 0 ? (last + 1) / waves.length : undefined;
 }
+
+/** Before its bindings leave, the scheduler decides about its pods in turn. */
+function sayMsOf({ decisions = [] }: StoryStep): number {
+  const turns = decisions[0] ? turnsUpTo(decisions, decisions[0]).length : 0;
+  return Math.max(SAY_MS, turns * TURN_MS);
+}
+
+/** After the call of such a step has arrived, the pod's address or its image's layers travel into the pod. */
+export const deliversToPod = ({ part, waves }: StoryStep): boolean => (part === 'network' || part === 'image') && waves.length === 1;
 
 /** Whether a view without messages has anything of a step to show. The last step before the outcome brings whatever is left. */
 function isSeenIn(view: ViewId, { step, number, count = 0 }: StoryFrame): boolean {
@@ -39,27 +48,41 @@ function holdMsOf(frame: StoryFrame, view: ViewId): number {
   if (view === 'node' && isBuild(frame)) return HOLD_MS.build;
   if (frame.result) return 0;
   if (frame.step.wait) return HOLD_MS.wait;
+  if (view === 'flow' && deliversToPod(frame.step)) return HOLD_MS.delivery;
   return view === 'flow' ? HOLD_MS.usual : isSeenIn(view, frame) ? HOLD_MS.withoutTravel : HOLD_MS.unseen;
 }
 
-function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing: Pacing): DraftStep {
+function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing: Pacing, isPassed: boolean): DraftStep {
   const { view = 'flow' } = pacing;
-  const isDwelt = isDweltOn(frame, pacing);
+  const isDwelt = isDweltOn(frame, pacing) && !isPassed;
   const readingMs = isDwelt && !frame.result ? pacing.readingMs?.(frame) : undefined;
 
   const travelMs = view === 'flow' ? Math.min(travelMsOf(frame.step), (readingMs ?? Infinity) * TRAVEL_SHARE) : 0;
-  const newRowsMs = view === 'flow' ? newOwnedKeys(before.model, after.model).length * NEW_ROW_MS : 0;
-  const holdMs = readingMs === undefined ? holdMsOf(frame, view) + newRowsMs : 0;
-  const sayMs = readingMs === undefined && frame.step.decisions?.length ? DECIDING_MS : SAY_MS;
-  const lengths = scaled({ sayMs: travelMs > 0 ? sayMs : 0, travelMs, holdMs }, isDwelt ? 1 : PASSING_SHARE);
+  const holdMs = readingMs === undefined ? holdMsOf(frame, view) : 0;
+  const lengths = scaled(
+    { sayMs: travelMs > 0 ? sayMsOf(frame.step) : 0, travelMs, holdMs },
+    isPassed ? CLOSED_NODE_SHARE : isDwelt ? 1 : PASSING_SHARE,
+  );
   const cue = { event: { type: 'story' } as const, before, after, ...lengths, reportShare: reportShareOf(frame.step) };
   return lastingAtLeast({ frame, cues: [cue] }, Math.max(readingMs ?? 0, sectionChangeMs(before.section, after.section)));
 }
 
+/** An explainer's stop is one press. It opens a node only if it ends there, or names a step that happens there. */
+function keepsNodesClosed(frames: readonly StoryFrame[], { subject, dwellsOn = [] }: Pacing): boolean {
+  const isAboutNode = frames.some(({ step, caption }) => step.opensNode && dwellsOn.includes(caption.code));
+  return subject !== undefined && !isAboutNode && !frames.at(-1)?.step.opensNode;
+}
+
 export function storyMotion({ start, steps }: Snapshots, pacing: Pacing): Motion {
+  const frames = steps.map(({ frame }) => frame);
   const ends = steps.map(({ reached }) => reached.at(-1)?.snapshot ?? start);
-  const drafts = steps.map(({ frame }, index) => storyStep(frame, ends[index - 1] ?? start, ends[index] ?? start, pacing));
-  return motionOf(start, withinWantedLength(drafts, pacing));
+  const isClosed = pacing.view === 'flow' && keepsNodesClosed(frames, pacing);
+
+  const drafts = frames.map((frame, index) => {
+    const isPassed = isClosed && reportShareOf(frame.step) === 1;
+    return storyStep(frame, ends[index - 1] ?? start, ends[index] ?? start, pacing, isPassed);
+  });
+  return { ...motionOf(start, withinWantedLength(drafts, pacing)), keepsNodesClosed: isClosed };
 }
 
 /** The longest travel of a beat's messages, and the pulse with which they arrive. */

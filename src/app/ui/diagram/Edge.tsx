@@ -51,12 +51,14 @@ interface EdgeProps extends EdgeLook, Omit<ComponentProps<'g'>, 'end'> {
   readonly scale?: number;
   /** Draws the edge from its start within this span of the clock, behind a dot. */
   readonly drawnIn?: Span | undefined;
+  /** Without the dot, something else travels along the edge. */
+  readonly hasDot?: boolean;
 }
 
 /** An edge along a given curve, inside an `EdgeLayer`. */
 export function Edge(props: EdgeProps): React.JSX.Element {
   const { curve, state, workload, end = DEFAULT_ENDS[state ?? ''], isDashed, isBusy, label, testId, ...others } = props;
-  const { scale = 1, drawnIn, className, style, children, ...rest } = others;
+  const { scale = 1, drawnIn, hasDot = true, className, style, children, ...rest } = others;
   const path = svgPath(curve);
   const { x, y } = endOf(curve);
   const isDrawing = drawnIn !== undefined;
@@ -84,7 +86,7 @@ export function Edge(props: EdgeProps): React.JSX.Element {
         </g>
       )}
       {isBusy && !isDrawing && <BusyDot path={path} scale={scale} />}
-      {isDrawing && <circle r={4.5 * scale} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />}
+      {isDrawing && hasDot && <circle r={4.5 * scale} className={styles['dot']} style={{ offsetPath: `path('${path}')` }} />}
       {label && (
         <text {...pointAt(curve, 0.5)} dy={-6}>
           {label}

@@ -13,7 +13,7 @@ import { API_SERVER } from '../../reading/cause/route.ts';
 import { changesObject } from '../../reading/lanes/history.ts';
 import type { ScopedPod } from '../../reading/lanes/scope.ts';
 import { isUserClient, writesRevision } from '../../reading/user-clients.ts';
-import { patchedField } from './patched-field.ts';
+import { patchedField } from '../../reading/patched-field.ts';
 import type { TimedEvent } from './timed-event.ts';
 
 interface Exchange {

@@ -24,7 +24,7 @@ import { clearScene } from '../demos/scene.ts';
 import { forgetKnobResults, showKnobResult, valuesOf } from '../knobs.ts';
 import { recordUnseen, sendUnseen } from '../unseen-cluster.ts';
 import { changeReader, isUnasked, resetReader, shownIndexes, useReader } from './reader-state.ts';
-import { type RecordedStop, hasViewSteps, loadMotion, playMotion, releaseHandle, takeHandle } from './stop-motion.ts';
+import { type RecordedStop, beginningOf, hasViewSteps, loadMotion, playMotion, releaseHandle, takeHandle } from './stop-motion.ts';
 import { reasonOf } from '../../kit/notices.ts';
 
 interface OpenExplainer {
@@ -64,12 +64,13 @@ function enqueue(work: () => Promise<void>): Promise<void> {
 }
 
 /** Records a stop, and leaves the playhead at its end or at its start. */
-async function record({ recorder, index, branch }: RecordedStop, stops: readonly Stop[], playhead: 'start' | 'end'): Promise<void> {
+async function record(stop: RecordedStop, stops: readonly Stop[], playhead: 'start' | 'end'): Promise<void> {
+  const { recorder, index, branch } = stop;
   await recordUnseen(async () => {
     await recorder.recordThrough(index, branch, stops);
     if (playhead === 'end') return;
 
-    await sendUnseen({ type: 'seek', to: { position: recorder.lastPreparedPosition ?? recorder.lastStartPosition } });
+    await sendUnseen({ type: 'seek', to: { position: beginningOf(stop) ?? recorder.lastStartPosition } });
     // The exact state may be ahead of the step that the reader has seen last.
     if (index > 0) await sendUnseen({ type: 'story', move: 'snap', playing: false });
   });
@@ -102,7 +103,7 @@ export type Entrance = 'result' | 'playing' | 'waiting' | 'onward' | 'opening';
 /** Shows the beginning of a stop, and puts its motion on the clock. Resolves with false if nothing moves in it. */
 async function prepareBeginning(stop: RecordedStop, signal: AbortSignal): Promise<boolean> {
   if (hasViewSteps(stop)) await showChapterEnd(stop.index, 0);
-  else await rewindToChapter(stop.index, stop.recorder.lastPreparedPosition);
+  else await rewindToChapter(stop.index, beginningOf(stop));
   return !signal.aborted && loadMotion(stop, 'start', signal);
 }
 
@@ -153,7 +154,10 @@ async function move({ stops: ownStops, recorder }: OpenExplainer, entrance: Entr
   const played = knobSet ? branchWith(shown, values) : (branches[branch] ?? branches[0]);
   playedBranch = played;
 
-  await show({ recorder, index, branch: played }, stops, entrance, signal, () => {
+  const seen = shownIndexes(useReader.getState()).findLast((each) => each < paragraph);
+  const seenIndex = seen === undefined || seen === paragraph - 1 ? undefined : paragraphs[seen]?.index;
+
+  await show({ recorder, index, branch: played, seenIndex }, stops, entrance, signal, () => {
     const isOtherCluster = paragraph > 0 && played.config !== paragraphs[paragraph - 1]?.branches[0].config;
     changeReader({ recordedBranch: branch, isOtherCluster });
     showResult = async () => knobSet && showKnobResult(knobSet, recorder.lastTry(values), signal);

@@ -24,6 +24,13 @@ export interface RecordedStop {
   readonly recorder: Recorder;
   readonly index: number;
   readonly branch: Branch;
+  /** The index of the stop that the reader has seen before, if folded ones lie between. */
+  readonly seenIndex?: number | undefined;
+}
+
+/** Returns the position at which a stop's motion begins, if that is not the stop's own start. It plays the folded stops of its story too. */
+export function beginningOf({ recorder, seenIndex }: RecordedStop): number | undefined {
+  return recorder.lastPreparedPosition ?? (seenIndex === undefined ? undefined : recorder.continuedFrom(seenIndex));
 }
 
 interface OnClock {
@@ -99,7 +106,7 @@ export async function loadMotion(stop: RecordedStop, at: 'start' | 'end', signal
   const { recorder, index, branch } = stop;
   const { model } = useWorld.getState();
   const steps = hasViewSteps(stop) ? useDemo.getState().stop?.steps : undefined;
-  const range = { from: recorder.lastPreparedPosition ?? recorder.lastStartPosition, to: recorder.lastEndPosition };
+  const range = { from: beginningOf(stop) ?? recorder.lastStartPosition, to: recorder.lastEndPosition };
 
   const startsBefore = steps?.of === 'decision' && changesDecision(stop);
   const motion = hasViewSteps(stop)

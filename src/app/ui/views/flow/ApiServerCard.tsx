@@ -5,6 +5,9 @@ import { useTranslation } from 'react-i18next';
 import type { RequestExplanation, StageOutcome } from '#sim/apiserver/explanations.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useShown } from '#app/state/shown.ts';
+import { useClock } from '#app/state/clock.ts';
+import { STAGES_SHARE } from '#app/scenes/flow/submission.ts';
+import { travelShare } from '#app/scenes/motion/motion.ts';
 import { world } from '#app/state/store.ts';
 import { PHASES, outcomeOf, stagesIn } from '#app/scenes/flow/stages.ts';
 import type { RequestPhase } from '#app/scenes/flow/stages.ts';
@@ -67,6 +70,12 @@ function useRequest(actor: string): Request | undefined {
   return messageId === undefined || isArriving ? undefined : request;
 }
 
+/** Counts the stages that the user's object has reached on the clock. Any other request has reached them all. */
+function useStagesReached(): number {
+  const cue = useShown(({ story, cue }) => (story?.submission ? cue : undefined));
+  return useClock(({ timeMs = Infinity }) => Math.ceil((cue ? travelShare(cue, timeMs) / STAGES_SHARE : 1) * PHASES.length));
+}
+
 /** The API server, with the stages that the request on screen has passed. */
 export function ApiServerCard({ actor }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
@@ -75,14 +84,17 @@ export function ApiServerCard({ actor }: CardData): React.JSX.Element {
   const hasCard = useShown(({ story }) => story?.submission !== undefined);
   const request = useRequest(actor);
   const stages = request?.stages ?? NO_STAGES;
+  const stagesReached = useStagesReached();
   const isReached = useIsReached('stages', useIsStageReached('store') || request !== undefined);
   // A slide names the stages only while a request passes them.
   const hasStages = useViewRules((rules) => rules.isSlide) ? request !== undefined : isReached;
 
   // A refusal stays marked after its message has gone, for as long as the rail shows it.
   const refusedAt = useFrame()?.rail.failure?.refusedAt;
-  const outcomeAt = (phase: RequestPhase): ReturnType<typeof outcomeOf> =>
-    !request && !isDetailed && phase === refusedAt ? 'refused' : outcomeOf(phase, stages);
+  const outcomeAt = (phase: RequestPhase): ReturnType<typeof outcomeOf> => {
+    if (PHASES.indexOf(phase) >= stagesReached) return undefined;
+    return !request && !isDetailed && phase === refusedAt ? 'refused' : outcomeOf(phase, stages);
+  };
   return (
     <Card
       actor={actor}

@@ -7,12 +7,12 @@ import { API_EXPLORER } from '#protocol/explorers.ts';
 import type { ObjectSummary } from '#protocol/index.ts';
 import { useShown } from '#app/state/shown.ts';
 import { identityOf } from '#app/state/identity.ts';
-import type { Model } from '#app/scenes/model.ts';
+import type { Stored } from '#app/scenes/flow/stored.ts';
 import { ApiServerCard } from './ApiServerCard.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
 import { EtcdCard } from './EtcdCard.tsx';
-import { useFocus, useIsDetailed } from './focus.ts';
+import { useFocus, useIsDetailed, useStored } from './focus.ts';
 import { Part } from './Part.tsx';
 import { SchedulerCard } from './SchedulerCard.tsx';
 import type { CardData } from './flow-nodes.ts';
@@ -70,7 +70,7 @@ function ClientCard({ actor, scene }: CardData): React.JSX.Element {
 }
 
 /** Picks the workload to report on: the one in focus, else one that is not at its desired size. */
-function reconciledWorkload({ objects, pods }: Model, focus: ReadonlySet<string>): ObjectSummary | undefined {
+function reconciledWorkload({ objects, pods }: Stored, focus: ReadonlySet<string>): ObjectSummary | undefined {
   const focused = new Set([...focus].map((key) => (objects.get(key) ?? pods.get(key.slice('pods/'.length)))?.workload));
   const workloads = [...objects.values()].filter(
     ({ replicas, owner, namespace }) => replicas && owner === '' && !isSystemNamespace(namespace),
@@ -96,16 +96,27 @@ function ControllersCard({ actor }: CardData): React.JSX.Element {
   );
 }
 
+/** The controllers know nothing of a user's change while it is stored, and until a watch has told them. */
+function useIsUninformed(): boolean {
+  const arrived = useFocus((state) => state.arrived);
+  return useShown(({ frame, story }) => {
+    const isTold = story?.waves[0]?.some(({ to, kind }) => kind === 'watch' && kindOf(to) === 'kube-controller-manager');
+    return frame?.step.submission !== undefined || (isTold === true && arrived === 0);
+  });
+}
+
 function Reconciled(): React.ReactNode {
   const { t } = useTranslation('stage');
   const focus = useFocus((state) => state.objects);
   const object = useShown(({ model }) => reconciledWorkload(model, focus));
-  const pods = useShown(({ model }) => model.pods);
-  if (!object?.replicas) return null;
+  const pods = useStored((stored) => stored.pods);
+  const arriving = useFocus(({ stored }) => stored?.arriving);
+  const isUninformed = useIsUninformed();
+  if (!object?.replicas || isUninformed) return null;
 
   // Count the pods directly, because the workload's status lags behind.
   const current = [...pods.values()].filter(
-    (pod) => pod.workload === object.workload && pod.owner !== '' && pod.phase !== 'Terminating',
+    (pod) => pod.workload === object.workload && pod.owner !== '' && pod.phase !== 'Terminating' && !arriving?.includes(`pods/${pod.key}`),
   ).length;
   const counts = t('controllers.replicas', { desired: object.replicas.desired, current });
   return (

@@ -11,7 +11,7 @@ import { type TileLayout, partName, verdictLayoutOf } from '#app/scenes/flow/til
 import { hasTaintsRow } from '#app/scenes/flow/taints.ts';
 import { tileLayoutOf } from '#app/scenes/flow/scene.ts';
 import { useOpenPod } from '#app/state/followed-pod.ts';
-import { useDecision, useIsOutcome } from './decision.ts';
+import { useDecision, useIsOutcome, useTurn } from './decision.ts';
 import { NodeDisks, useRoomAboveDisk } from './NodeDisks.tsx';
 import { OpenNode } from './OpenNode.tsx';
 import { PodDetails } from './PodDetail.tsx';
@@ -74,6 +74,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
   const tile = tileLayoutOf(scene, node);
   const openPod = useOpenPodOn(node);
   const decision = useDecision();
+  const isPicked = useTurn()?.part === 'pick' && decision?.node === node;
   const isOutcome = useIsOutcome();
   const { t } = useTranslation('stage');
   const summary = useShown((state) => state.model.nodes.get(node));
@@ -106,7 +107,7 @@ export function NodeTile({ data }: NodeProps): React.JSX.Element {
       size={hasParts ? 'card' : 'tile'}
       className={`${styles['tile']} nopan`}
       style={tileStyle(tile, nearness)}
-      highlight={(isLit && !open) || decision?.node === node ? 'now' : undefined}
+      highlight={(isLit && !open) || isPicked ? 'now' : undefined}
       data-level={shown}
       data-style={tile.style}
       data-testid={`node-${node}`}

@@ -7,20 +7,20 @@ import { useFollowedPod } from '#app/state/followed-pod.ts';
 import { useViews } from '#app/state/views.ts';
 import { objectTree } from '#app/scenes/flow/tree.ts';
 import type { TreeRow } from '#app/scenes/flow/tree.ts';
-import { newRowSpans } from '#app/scenes/flow/new-rows.ts';
-import type { Span } from '#app/scenes/motion/motion.ts';
+import { spanOfWaves } from '#app/scenes/flow/story.ts';
+import { type Span, travelOf } from '#app/scenes/motion/motion.ts';
 import type { Model } from '#app/scenes/model.ts';
 import { versionOf } from '#app/scenes/diagram/revisions.ts';
 import { cx } from '../../kit/classNames.ts';
 import { PhaseGlyph } from '../../kit/PhaseGlyph.tsx';
 import { Countdown } from '../../diagram/Countdown.tsx';
 import { useIsOutcome } from './decision.ts';
-import { useFocus, useWait, useStored } from './focus.ts';
+import { setRowHeights, useFocus, useWait, useStored } from './focus.ts';
 import { ObjectCard } from '../../diagram/Card.tsx';
 import { KindIcon, ShapeIcon } from '../../diagram/icons.tsx';
 import { PodIcon } from '../../diagram/PodIcon.tsx';
 import { useIsInspected } from '../../diagram/subject.ts';
-import { useHasTravel, useProgress } from '../../diagram/useProgress.ts';
+import { useProgress } from '../../diagram/useProgress.ts';
 import { inspectComponent, inspectObject } from '../../actions/inspect.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { PodName } from '../../diagram/Name.tsx';
@@ -32,19 +32,31 @@ import { useIsSubject } from '../../actions/useViewRules.ts';
 /** The minimum, preferred and maximum height of a row, including its gap. */
 const PITCH = { least: 18, comfortable: 21, most: 30 } as const;
 
-function useNewRowSpans(rows: readonly TreeRow[]): ReadonlyMap<string, Span> | undefined {
-  const cue = useShown((state) => (state.cue?.event.type === 'story' ? state.cue : undefined));
-  const hasTravel = useHasTravel();
-  return useMemo(
-    () =>
-      cue && hasTravel
-        ? newRowSpans(
-            rows.map(({ key }) => key),
-            cue,
-          )
-        : undefined,
-    [cue, hasTravel, rows],
-  );
+/** The space between the list and the bottom of etcd's card. */
+const LIST_BOTTOM_PX = 7;
+
+/** Tells the tokens where the rows are. The rows of a list that scrolls have no fixed place. */
+function usePublishedRows(rows: readonly TreeRow[], pitch: number, listHeight: number, overflows: boolean): void {
+  useEffect(() => {
+    const rowHeights = new Map<string, number>();
+    let top = listHeight + LIST_BOTTOM_PX;
+    for (const { covers, lines } of overflows ? [] : rows) {
+      for (const key of covers) rowHeights.set(key, top - pitch / 2);
+      top -= lines * pitch;
+    }
+    setRowHeights(rowHeights);
+  }, [rows, pitch, listHeight, overflows]);
+}
+
+/** Returns a function that gives the time in which a row makes room for its object, while that is on its way. */
+function useRowEntry(): (row: TreeRow) => Span | undefined {
+  const arriving = useFocus(({ stored }) => stored?.arriving);
+  const arrived = useFocus((state) => state.arrived);
+  const cue = useShown((state) => state.cue);
+  const waves = useShown(({ story }) => story?.waves);
+
+  const span = useMemo(() => cue && waves && spanOfWaves(waves, travelOf(cue), arrived), [cue, waves, arrived]);
+  return ({ covers }) => (covers.every((key) => arriving?.includes(key)) ? span : undefined);
 }
 
 /** The user's objects by owner, in `height` px. A narrow tree has shorter details. */
@@ -83,7 +95,8 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
     const aboveRowPx = rowInSight === 0 || room > 1 ? pitch : 0;
     if (overflows && row instanceof HTMLElement) list.current?.scrollTo({ top: row.offsetTop - aboveRowPx, behavior: 'smooth' });
   }, [overflows, rowInSight, room, pitch]);
-  const entries = useNewRowSpans(rows);
+  usePublishedRows(rows, pitch, listHeight, overflows);
+  const entryOf = useRowEntry();
   if (rows.length === 0) return null;
   return (
     <ul
@@ -95,7 +108,7 @@ export function ObjectTree({ width, height }: { readonly width: number; readonly
       data-testid="etcd-tree"
     >
       {rows.map((row) => (
-        <Row key={row.key} row={row} isFocused={isFocused(row)} isNarrow={isNarrow} entry={entries?.get(row.key)} />
+        <Row key={row.key} row={row} isFocused={isFocused(row)} isNarrow={isNarrow} entry={entryOf(row)} />
       ))}
     </ul>
   );
@@ -160,7 +173,7 @@ const Row = memo(function Row({
   readonly row: TreeRow;
   readonly isFocused: boolean;
   readonly isNarrow: boolean;
-  /** The time in which a new row comes out of its owner's. */
+  /** The time in which a new row makes room. */
   readonly entry: Span | undefined;
 }): React.JSX.Element {
   const progress = useProgress(entry);
@@ -169,8 +182,6 @@ const Row = memo(function Row({
   const isSubject = useIsSubject(cardKey);
   const wait = useWait();
   const isOnNode = useShown(({ story }) => story?.opensNode && story.part && row.kind === 'Pod');
-  const isCreated = useShown(({ story }) => story?.submission?.state === 'stored' && story.submission.isCreation);
-  const isArriving = useFocus(({ arrived }) => isCreated && arrived === 0);
   const fullName = nameOf(row);
   const detail = useDetail(row, isNarrow);
   const isStatus = detail.length <= (isNarrow ? STATUS_LETTERS.narrow : STATUS_LETTERS.wide);
@@ -183,7 +194,6 @@ const Row = memo(function Row({
       data-entering={entry !== undefined || undefined}
       style={{ '--depth': row.depth, '--reach': row.ownerDistance, '--lines': row.lines } as CSSProperties}
       data-named={(row.type === 'group' && row.named.length > 0) || undefined}
-      data-arriving={(isFocused && isArriving) || undefined}
       data-owned={row.depth > 0 || undefined}
       data-identity={row.workload === '' ? undefined : identityOf(row.workload)}
     >

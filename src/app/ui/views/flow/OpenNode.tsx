@@ -4,7 +4,12 @@ import { useTranslation } from 'react-i18next';
 import type { PodPart, PodSummary } from '#protocol/index.ts';
 import { useShown } from '#app/state/shown.ts';
 import { closePod, followPod, useOpenPod } from '#app/state/followed-pod.ts';
-import { between } from '#app/scenes/diagram/curve.ts';
+import { useClock } from '#app/state/clock.ts';
+import type { Span } from '#app/scenes/motion/motion.ts';
+import { deliversToPod } from '#app/scenes/motion/story-cues.ts';
+import { useProgress } from '../../diagram/useProgress.ts';
+import { Token } from './Token.tsx';
+import { between, centreOf, through } from '#app/scenes/diagram/curve.ts';
 import type { Box } from '#app/scenes/diagram/curve.ts';
 import type { OpenTile } from '#app/scenes/flow/open-node.ts';
 import type { Scene } from '#app/scenes/flow/scene.ts';
@@ -41,6 +46,21 @@ interface OpenNodeProps {
   readonly isOff: boolean;
 }
 
+/** The share of the time after a call's arrival in which its result travels into the pod, and the longest such time. */
+const DELIVERY = { share: 0.75, mostMs: 1_400 };
+/** The middle of a pod's address, from the pod's top right corner. */
+const ADDRESS_PX = { left: 74, down: 42 };
+
+/** Returns the time in which the step's address or layers travel into the pod, until they have arrived. */
+function useDelivery(): Span | undefined {
+  const cue = useShown(({ story, cue }) => (story && deliversToPod(story) ? cue : undefined));
+  const span = cue && {
+    startMs: cue.arrivalMs,
+    endMs: cue.arrivalMs + Math.min(DELIVERY.mostMs, (cue.endMs - cue.arrivalMs) * DELIVERY.share),
+  };
+  return useClock(({ timeMs = Infinity }) => timeMs < (span?.endMs ?? 0)) ? span : undefined;
+}
+
 export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JSX.Element {
   const parts = useAnswer({ type: 'podParts', pod: pod.key })?.parts;
   const active = useShown(({ story }) => (story?.part === 'endpoint' || story?.focus.includes(`pods/${pod.key}`) ? story.part : undefined));
@@ -56,6 +76,13 @@ export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JS
   const providers = shown.filter(({ kind }) => kind !== 'kubelet' && (kind !== 'csi-node' || hasDisk));
   const isProviding = (kind: string): boolean =>
     actors.has(`${kind}/${tile.node}`) && PROVIDES[kind]?.some((part) => part === active) === true;
+
+  const delivery = useDelivery();
+  const progress = useProgress(delivery);
+  const hasCallArrived = useShown(({ phase }) => phase === 'arrived');
+  const isAddressDue = delivery && active === 'network' && parts;
+  const addressPlace = { x: tile.pod.x + tile.pod.width - ADDRESS_PX.left, y: tile.pod.y + ADDRESS_PX.down };
+
   return (
     <div className={styles['inside']} data-testid="open-node">
       <EdgeLayer>
@@ -67,9 +94,12 @@ export function OpenNode({ tile, pod, stopped, isOff }: OpenNodeProps): React.JS
       {shown.map(({ kind, box }) => (
         <Component key={kind} kind={kind as NodeComponent} node={tile.node} box={box} isStopped={isOff || stopped.includes(kind)} />
       ))}
-      <div style={placed(tile.pod)}>
-        <PodParts key={pod.uid} pod={pod} parts={parts} active={active} isDown={isOff} />
+      <div ref={progress} style={placed(tile.pod)} data-delivering={delivery && active}>
+        <PodParts key={pod.uid} pod={pod} parts={isAddressDue ? { ...parts, ip: '' } : parts} active={active} isDown={isOff} />
       </div>
+      {isAddressDue && hasCallArrived && cni && parts.ip !== '' && (
+        <Token label={parts.ip} path={through({ x: centreOf(cni).x, y: cni.y + cni.height }, addressPlace)} span={delivery} />
+      )}
     </div>
   );
 }

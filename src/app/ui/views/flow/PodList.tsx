@@ -13,7 +13,7 @@ import { visiblePods } from '#app/scenes/diagram/pods.ts';
 import { NamedPod } from '../../diagram/NamedPod.tsx';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useFocus } from './focus.ts';
-import { usePickedDecision } from './decision.ts';
+import { usePickedDecision, useTurn } from './decision.ts';
 import styles from './PodList.module.css';
 
 /** Returns the pods to draw on a node. Pass `''` for unscheduled pods. */
@@ -34,7 +34,9 @@ interface PodListProps {
 
 export function PodList({ pods, grid, box, label, testId }: PodListProps): React.JSX.Element {
   const isSimulated = useViewRules((rules) => rules.isSimulated);
-  const followed = useFollowedPod();
+  const followedPod = useFollowedPod();
+  const deciding = useTurn();
+  const followed = deciding?.decision.key ?? followedPod;
   const { density, shown, width, height, gap } = grid;
   return (
     <ul
@@ -46,7 +48,14 @@ export function PodList({ pods, grid, box, label, testId }: PodListProps): React
     >
       {pods.slice(0, shown).map((pod) => (
         <li key={pod.key} style={{ width, height }}>
-          <ListedPod pod={pod} density={density} width={width} height={height} isFollowed={followed === `pods/${pod.key}`} />
+          <ListedPod
+            pod={pod}
+            density={density}
+            width={width}
+            height={height}
+            isFollowed={followed === `pods/${pod.key}`}
+            isDeciding={deciding !== undefined}
+          />
           {density === 'card' && pod.node !== '' && isSimulated && <OpenButton pod={pod} />}
         </li>
       ))}
@@ -79,6 +88,8 @@ interface PodProps {
   readonly width: number;
   readonly height: number;
   readonly isFollowed: boolean;
+  /** The nodes show a decision, so only the pod that it is about stands out. */
+  readonly isDeciding: boolean;
 }
 
 /** A narrower card has room for only one of them. */
@@ -89,7 +100,7 @@ const LOW_BELOW = { card: 36, line: 18 } as const;
 
 const SIZES: Readonly<Partial<Record<Density, 'card' | 'line'>>> = { card: 'card', line: 'line', narrow: 'line' };
 
-const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollowed }: PodProps): React.ReactNode {
+const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollowed, isDeciding }: PodProps): React.ReactNode {
   const { t } = useTranslation('stage');
   const { priority, tolerates } = pod;
   const note = priority ? t('pod.priority', { priority }) : tolerates && t('pod.tolerates', { taint: tolerates });
@@ -124,7 +135,7 @@ const ListedPod = memo(function ListedPod({ pod, density, width, height, isFollo
       hasBadge={(!note && pod.node !== '') || width >= NOTE_AND_BADGE_WIDTH}
       aside={density === 'line' && (width >= CHOICE_FROM.width || height >= CHOICE_FROM.height) ? choice : undefined}
       onSelect={decision && !isFollowed ? () => followPod(key) : undefined}
-      highlight={decision && !isFollowed ? 'faint' : undefined}
+      highlight={isDeciding && pod.node === '' && !isFollowed ? 'faint' : undefined}
       className={styles['pod']}
       style={{ '--shape-height': `${shapeHeightIn(density, width, height)}px` } as React.CSSProperties}
       data-testid={`pod-${pod.name}`}

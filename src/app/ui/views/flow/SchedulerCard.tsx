@@ -8,7 +8,7 @@ import { showDecision } from '../../actions/show-decision.ts';
 import { Icon } from '../../kit/Icon.tsx';
 import styles from './Card.module.css';
 import { Card } from './Card.tsx';
-import { openDecision, useDecision } from './decision.ts';
+import { openDecision, useDecision, useDecisionsOr } from './decision.ts';
 import type { CardData } from './flow-nodes.ts';
 import { useIsDetailed } from './focus.ts';
 import { PodList, usePodsOn } from './PodList.tsx';
@@ -29,7 +29,9 @@ function unnoticedPods({ story, cue, phase, snapshot }: ShownState): readonly st
 export function SchedulerCard({ actor, box, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const unnoticed = useShown(unnoticedPods);
-  const decisions = useShown(({ story }) => story?.decisions);
+  const coming = useDecisionsOr(1);
+  const made = useDecisionsOr(-1);
+  const decisions = coming?.length ? coming : made;
   // The pods are listed in the order in which they were decided, because each decision counts the earlier ones.
   const turnOf = (pod: PodSummary): number => decisions?.find(({ key }) => key === `pods/${pod.key}`)?.messageId ?? 0;
   const pods = usePodsOn('')

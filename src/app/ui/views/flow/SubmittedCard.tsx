@@ -19,7 +19,7 @@ interface SubmittedCardProps {
 /** The user's object, as a card that travels to the API server, through its stages and into etcd. */
 export function SubmittedCard({ scene, submission, cue }: SubmittedCardProps): React.JSX.Element {
   const { t } = useTranslation('stage');
-  const { state, kind, name, count, isDeletion } = submission;
+  const { state, kind, name, count, isDeletion, field } = submission;
   const hasTravel = useHasTravel();
   const element = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
@@ -41,8 +41,8 @@ export function SubmittedCard({ scene, submission, cue }: SubmittedCardProps): R
       <ObjectCard
         size="line"
         icon={kind === 'Pod' ? <ShapeIcon kind="record" /> : <KindIcon kind={kind} />}
-        kind={isDeletion ? t('deletionOf', { kind }) : kind}
-        name={name}
+        kind={field ? name : isDeletion ? t('deletionOf', { kind }) : kind}
+        name={field ?? name}
         aside={state === 'refused' ? '✕' : count > 1 && `+${count - 1}`}
         highlight={state === 'refused' ? 'refused' : 'now'}
       />

@@ -11,9 +11,10 @@ import type { NodeVerdict } from '#app/scenes/flow/verdicts.ts';
 import { comparedAmount } from '#app/scenes/scheduling/resources.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { rejectionText } from '../../diagram/rejection-text.ts';
+import { useProgress } from '../../diagram/useProgress.ts';
 import { cx } from '../../kit/classNames.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
-import { openDecision, useIsOutcome } from './decision.ts';
+import { openDecision, useIsOutcome, useTurn } from './decision.ts';
 import { usePodsOn } from './PodList.tsx';
 import styles from './Verdicts.module.css';
 
@@ -25,12 +26,19 @@ interface VerdictsProps {
 }
 
 export function Verdicts({ scene, decision }: VerdictsProps): React.ReactNode {
-  const found = useAnswer({ type: 'attempt', messageId: decision.messageId })?.found;
+  const found = useAnswer({ type: 'attempt', messageId: decision.messageId }, true)?.found;
   const verdicts = useMemo(() => (found ? verdictsOf(found) : []), [found]);
   return (
     found &&
     verdicts.map((verdict) => (
-      <Verdict key={verdict.node.name} scene={scene} decision={decision} verdict={verdict} requests={found.requests} />
+      <Verdict
+        key={verdict.node.name}
+        scene={scene}
+        decision={decision}
+        verdict={verdict}
+        requests={found.requests}
+        bestScore={found.attempt.total || 1}
+      />
     ))
   );
 }
@@ -56,25 +64,36 @@ function useVerdictText({ result, rejection, measure, siblings, hasMostRoom }: N
   return t(`verdict.${result}`, { reason, winner });
 }
 
-function Verdict({ scene, decision, verdict, requests }: VerdictsProps & RequestProps): React.ReactNode {
+function Verdict({
+  scene,
+  decision,
+  verdict,
+  requests,
+  bestScore,
+}: VerdictsProps & RequestProps & { readonly bestScore: number }): React.ReactNode {
   const { t } = useTranslation('stage');
   const { node, result, score } = verdict;
   const text = useVerdictText(verdict, decision.node);
   const box = verdictLayoutOf(scene.tile, usePodsOn(node.name).length > 0, useIsOutcome()).verdict;
+  const { part = 'pick', span } = useTurn() ?? {};
+  const progress = useProgress(span);
   const tile = scene.tileOf.get(node.name)?.box;
   if (!tile) return undefined;
   const { x, y } = inScene(box, tile, scene.nearness);
-  const isChosen = node.name === decision.node;
+  const isChosen = node.name === decision.node && part === 'pick';
+  const hasText = part === 'pick' || result === 'rejected' || (part === 'score' && verdict.siblings.length > 0);
   const isRoomRelevant = !verdict.rejection || verdict.rejection.plugin === 'NodeResourcesFit';
   const sign = result === 'rejected' ? '✕' : isChosen && '✓';
   return (
     <button
+      ref={progress}
       type="button"
       className={cx(styles['verdict'], 'nopan')}
       style={{ left: x, top: y, width: box.width, height: box.height, transform: `scale(${1 / scene.nearness})` }}
       title={`${node.name}: ${text}\n${t('verdict.open')}`}
       data-tone={result === 'rejected' ? 'bad' : isChosen ? 'now' : 'soft'}
       data-result={result}
+      data-part={part}
       data-touchable
       data-testid={`verdict-${node.name}`}
       onClick={() => openDecision(decision)}
@@ -82,8 +101,10 @@ function Verdict({ scene, decision, verdict, requests }: VerdictsProps & Request
       <span className={styles['rows']}>
         {isRoomRelevant && <Request verdict={verdict} requests={requests} />}
         <span className={styles['result']}>
-          {sign} {score !== undefined && <b data-testid="decision-score">{t('verdict.score', { score })}</b>} <span>{text}</span>
+          {sign} {score !== undefined && part !== 'filter' && <b data-testid="decision-score">{t('verdict.score', { score })}</b>}{' '}
+          <span>{hasText ? text : part === 'filter' && result !== 'unchecked' && t('verdict.fits')}</span>
         </span>
+        {score !== undefined && <i className={styles['scoreBar']} style={{ width: `${(100 * score) / bestScore}%` }} />}
       </span>
     </button>
   );

@@ -9,6 +9,7 @@ import { type ShownState, useShown } from '#app/state/shown.ts';
 import type { Flight, WorldState } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { podTravel, wavesArrived } from '#app/scenes/flow/story.ts';
+import { type Stored, type StoredSoFar, storedSoFar } from '#app/scenes/flow/stored.ts';
 import type { Mark, MarkStore } from '#app/scenes/mark-store.ts';
 import { type Span, travelOf } from '#app/scenes/motion/motion.ts';
 import type { Model } from '#app/scenes/model.ts';
@@ -37,6 +38,10 @@ interface Focus {
   readonly objects: ReadonlySet<string>;
   readonly recent: ReadonlySet<string>;
   readonly travellers: readonly Traveller[];
+  /** Set while a story step is on the clock. */
+  readonly stored: StoredSoFar | undefined;
+  /** For each stored object, the distance of its row's middle from the bottom of etcd's card. */
+  readonly rowHeights: ReadonlyMap<string, number>;
 }
 
 const NONE: ReadonlySet<string> = new Set();
@@ -51,9 +56,13 @@ const AT_REST: Focus = {
   objects: NONE,
   recent: NONE,
   travellers: NO_TRAVELLERS,
+  stored: undefined,
+  rowHeights: new Map(),
 };
 
 export const useFocus = create<Focus>(() => AT_REST);
+
+export const setRowHeights = (rowHeights: Focus['rowHeights']): void => useFocus.setState({ rowHeights });
 
 /** The actor that receives faults and new nodes. It is not drawn. */
 const MACHINES = 'cluster';
@@ -80,7 +89,7 @@ function highlightsOf(ends: readonly string[], failedEnds: readonly string[]): P
 function showBeat({ flight, marks }: WorldState): void {
   const found = flight ? marksOf(flight, marks) : NO_MARKS;
   const ends = flight && flight.durationMs >= FOCUS_MS ? found.flatMap(({ from, to }) => [from, to]) : [];
-  useFocus.setState({ marks: found, arrived: 0, objects: NONE, ...highlightsOf(ends, []) });
+  useFocus.setState({ marks: found, arrived: 0, objects: NONE, stored: undefined, ...highlightsOf(ends, []) });
 }
 
 /** Returns how many waves of the story step on screen have arrived. */
@@ -91,10 +100,19 @@ function arrivedNow({ story, cue }: ShownState): number {
 
 /** Highlights the sender when a wave leaves, and the receiver when it arrives. */
 function showWaves({ waves, actor }: StoryStep, arrived: number): void {
+  const { cue } = useShown.getState();
+  const hasWaves = cue?.event.type === 'story' && waves.length > 0;
+  const stored = hasWaves ? storedSoFar(cue.before.model, cue.after.model, waves, arrived) : undefined;
+
   const done = waves.slice(0, arrived).flat();
   const senders = actor ? [actor] : (waves[arrived] ?? []).map(({ from }) => from);
   const failed = done.filter((hop) => hop.failed).flatMap(({ from, to }) => [from, to]);
-  useFocus.setState({ marks: NO_MARKS, arrived, ...highlightsOf([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed) });
+  useFocus.setState({
+    marks: NO_MARKS,
+    arrived,
+    stored,
+    ...highlightsOf([...done.flatMap(({ from, to }) => [from, to]), ...senders], failed),
+  });
 }
 
 function show(state: ShownState): void {
@@ -130,7 +148,7 @@ export function useFollowPlayback(): void {
     show(useShown.getState());
     const subscriptions = [
       useShown.subscribe((state, before) => {
-        if (state.story !== before.story || state.flight !== before.flight) show(state);
+        if (state.story !== before.story || state.flight !== before.flight || state.cue !== before.cue) show(state);
         if (state.cue !== before.cue || state.phase !== before.phase) useFocus.setState({ travellers: travellersOf(state) });
       }),
       useClock.subscribe(() => {
@@ -161,14 +179,10 @@ export function useHighlight(actor: string): Highlight | undefined {
   return isAsking ? resting : highlight;
 }
 
-/** Reads the cluster as etcd has it. That changes when a step's last write has arrived there, which may be before the step's end. */
-export function useStored<T>(select: (model: Model) => T): T {
-  const arrived = useFocus((state) => state.arrived);
-
-  return useShown(({ model, cue, story }) => {
-    const lastWrite = story?.waves.findLastIndex((hops) => hops.some(({ to }) => kindOf(to) === 'etcd')) ?? -1;
-    return select(cue?.event.type === 'story' && lastWrite >= 0 && arrived > lastWrite ? cue.after.model : model);
-  });
+/** Reads the objects as etcd has them. They change when a write has arrived there, which may be before its step's end. */
+export function useStored<T>(select: (stored: Stored) => T): T {
+  const stored = useFocus((state) => state.stored);
+  return useShown(({ model }) => select(stored ?? model));
 }
 
 /** Whether playback is at a deeper level, where revisions, keys and queues are shown. */
