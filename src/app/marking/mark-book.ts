@@ -1,6 +1,6 @@
 // Marks the attempts of a table, for the page and for `wheelhouse mark`.
 import '#app/lessons/content/built-in.ts';
-import type { Lesson } from '#app/lessons/lesson.ts';
+import { type Lesson, withStart } from '#app/lessons/lesson.ts';
 import { latestLessonFor, lessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { splitVariantId } from '#app/lessons/variant.ts';
 import { assignedLessonId, isVariantOf } from '#app/lessons/homework/assignment.ts';
@@ -90,7 +90,7 @@ export class BookMarker {
     return {
       column,
       result: assignment?.rules.includes('countsFirstAnswers') ? withFirstAnswers(marks, lesson, attempt) : marks,
-      evidence: evidenceOf(lesson, attempt),
+      evidence: evidenceOf(withStart(lesson, attempt.progress.site), attempt),
       isOtherVariant: assignment && item && entry.number !== '' && assignedLessonId(assignment, item, entry.number) !== work.lessonId,
     };
   }

@@ -6,7 +6,7 @@ import { isObject } from '#lib/base/is-object.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import type { TaskRecord } from '#app/state/clusters/cluster.ts';
 import { hasCondition } from '#app/lessons/goals/goal.ts';
-import { type Lesson, hasId } from '#app/lessons/lesson.ts';
+import { type Lesson, hasId, withStart } from '#app/lessons/lesson.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import { type Marked, asReleased, markSession } from '#app/lessons/run/mark.ts';
 import { setUp } from '#app/lessons/run/solve.ts';
@@ -178,7 +178,7 @@ export class Marker {
 
   /** Grades an attempt against any lesson, which must be in the attempt's revision. */
   async markAgainst(revised: Lesson, attempt: Attempt): Promise<Marks | MarkProblem> {
-    const lesson = asReleased(revised, attempt.session);
+    const lesson = asReleased(withStart(revised, attempt.progress.site), attempt.session);
     if (!isEqual(attempt.session.config, lesson.config)) return 'otherCluster';
     if (isEndless(attempt.session)) return 'tooLong';
     let timer: ReturnType<typeof setTimeout> | undefined;

@@ -29,9 +29,13 @@ export function identityOf(workload: string): number {
   return colour;
 }
 
+/** The site that the student builds in the course has the same colour in every lesson and explainer. */
+const SITE = 'default/site';
+
 /** Takes the session's workloads, in the order of their creation. */
 export function orderIdentities(workloads: readonly string[]): void {
-  ordered = new Map(workloads.map((workload, index) => [workload, index % COLOURS]));
+  const siteFirst = workloads.toSorted((a, b) => Number(b === SITE) - Number(a === SITE));
+  ordered = new Map(siteFirst.map((workload, index) => [workload, index % COLOURS]));
   assigned.clear();
 }
 

@@ -41,6 +41,11 @@ export default {
     choose: 'Choose an answer',
     answer: 'Enter your answer',
   },
+  site: {
+    given: 'This topic needs {{need}}, so that has been set up for you.',
+    updated: 'Your site goes on here. {{names}} has been adjusted to this topic.',
+    showOwn: 'Show my earlier version',
+  },
   restart: {
     label: 'Restart this task',
     working: 'Trying it in a copy of the cluster …',

@@ -41,6 +41,11 @@ export default {
     choose: '请选择答案',
     answer: '填写答案',
   },
+  site: {
+    given: '这个主题的前提是{{need}}，已经帮你准备好了。',
+    updated: '继续用你的网站。{{names}} 已按这个主题的需要作了调整。',
+    showOwn: '查看我原来的版本',
+  },
   restart: {
     label: '重做本任务',
     working: '正在集群的副本里试做……',

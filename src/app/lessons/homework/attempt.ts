@@ -26,8 +26,8 @@ export interface Attempt {
 export type FileProblem = 'notAnAttempt' | 'damaged' | 'newer' | 'tooLarge' | 'unreadable';
 
 /** Omits the lesson's source, because grading uses the teacher's copy. */
-export function savedPartOf({ progress: { id, revision, task, records }, session, recording }: Attempt): Omit<Attempt, 'student'> {
-  return { progress: { id, revision, task, records }, session, recording };
+export function savedPartOf({ progress: { id, revision, task, site, records }, session, recording }: Attempt): Omit<Attempt, 'student'> {
+  return { progress: { id, revision, task, ...(site && { site }), records }, session, recording };
 }
 
 export function formatAttempt(attempt: Attempt): string {

@@ -1,11 +1,12 @@
-// A learner's progress as a file: the standing of lessons, drills and explainers, the last cluster of each lesson, the review cards and
-// the editor's files. See docs/formats.md.
+// A learner's progress as a file: the standing of lessons, drills and explainers, the last cluster of each lesson, the review cards, the
+// editor's files and the learner's site. See docs/formats.md.
 import { isObject } from '#lib/base/is-object.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
 import { checkProgress } from '#app/state/clusters/progress.ts';
 import { checkSession } from '#app/state/saved-session.ts';
 import { type Card, checkCards } from '../review/cards.ts';
+import { type StoredSite, checkStoredSite } from '../site/store.ts';
 import { PROGRESS_LISTS, type ProgressList } from '../stored-progress.ts';
 import { type SavedFile, checkFiles, savedFileOf } from '#app/state/files/saved-files.ts';
 
@@ -29,10 +30,12 @@ export interface ProgressFile extends IdLists {
   readonly review: readonly Card[];
   /** Missing before version 3. */
   readonly files?: readonly SavedFile[];
+  /** Missing in a file of release 1.6.0 or earlier. */
+  readonly site?: StoredSite;
 }
 
-export function formatProgress({ started, review, files, ...lists }: ProgressFile): string {
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, ...lists, started, review, files: files?.map(savedFileOf) })}\n`;
+export function formatProgress({ started, review, files, site, ...lists }: ProgressFile): string {
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, ...lists, started, review, files: files?.map(savedFileOf), site })}\n`;
 }
 
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[\w.-]{1,100}$/.test(value);
@@ -71,5 +74,14 @@ export function parseProgress(text: string): ProgressFile | 'notProgress' | 'dam
   }
   const files = checkFiles(value['files']);
   if (!files && value['files'] !== undefined) return 'damaged';
-  return { ...lists, finished: lists.finished, started, review: checkCards(value['review']), ...(files && { files }) };
+
+  const site = value['site'] === undefined ? undefined : checkStoredSite(value['site']);
+  return {
+    ...lists,
+    finished: lists.finished,
+    started,
+    review: checkCards(value['review']),
+    ...(files && { files }),
+    ...(site && { site }),
+  };
 }

@@ -4,7 +4,7 @@ import type { SavedSession, UserInput, WorldConfig } from '#protocol/index.ts';
 import type { LessonProgress, Moment, TaskRecord } from '#app/state/clusters/cluster.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import { areEventsGenuine } from '../events/genuine.ts';
-import { contextOf } from '../goals/check.ts';
+import { type TaskContext, contextOf } from '../goals/check.ts';
 import { checkTask } from '../goals/checklist.ts';
 import { type ActionTask, type Lesson, inputOf } from '../lesson.ts';
 import { withoutReleasedWords } from '../site/released-words.ts';
@@ -149,6 +149,23 @@ function lacksInput(task: ActionTask, records: readonly TaskRecord[], index: num
   return task.solution.length > 0 && !session.inputs.slice(firstOwn).some(({ position }) => position >= start.position);
 }
 
+/**
+ * Whether the site that the student brought along has done a task for them, as a page may that already has the wanted text. Its goal then
+ * holds both after the set-up and when the task opens, which it never does on the standard site.
+ */
+async function isSolvedByStart(
+  task: ActionTask,
+  moments: readonly Target[],
+  context: TaskContext,
+  driver: ClusterDriver,
+): Promise<boolean> {
+  for (const moment of moments) {
+    await goTo(moment, driver);
+    if (!(await checkTask(task, driver, context)).holds) return false;
+  }
+  return task.solution.length > 0;
+}
+
 /** `reference` is the session at the end of the lesson's set-up in this simulator. */
 export async function markSession(
   lesson: Lesson,
@@ -176,6 +193,9 @@ export async function markSession(
       if (solved[index]) continue;
       break;
     }
+    const opening = [{ position: replayed.start.position - 1 }, ...(index > 0 ? [earliest] : [])];
+    if (lesson.site?.start && (await isSolvedByStart(task, opening, contextOf(lesson, verified, index), driver))) break;
+
     const isPlausible = !lacksInput(task, records, index, replayed);
     let items: readonly boolean[] = [];
     let undecided: readonly boolean[] = [];

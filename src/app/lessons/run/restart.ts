@@ -5,13 +5,14 @@ import { anchor, locate, locateRecords } from '#app/state/clusters/solved-moment
 import { WorldFailure } from '#app/state/worker-client.ts';
 import { withEvents } from '../events/events.ts';
 import { contextOf, observeInputs, rightAnswer } from '../goals/check.ts';
-import { type Act, type Lesson, filesBefore } from '../lesson.ts';
+import type { Act, Lesson } from '../lesson.ts';
 import { TaskPlayback } from '../playback-rules.ts';
 import { reopenFrom } from '../records.ts';
 import { type ClusterDriver, returnTo } from '#app/state/driver.ts';
 import { playLesson, playUntilStop } from './play.ts';
 import { performAll } from './solve-task.ts';
 import { setUp } from './solve.ts';
+import { solutionFiles } from './used-files.ts';
 
 /** A student's cluster and records, at the task with the index `at`. */
 export interface LessonWork {
@@ -35,7 +36,7 @@ export async function trySolution({ lesson, at, session, records }: LessonWork, 
   const rules = new TaskPlayback(lesson, at, driver, () => ({ ...context, answer }));
   const acts = withEvents(task, task.solution, session.inputs);
   try {
-    await performAll(acts, filesBefore(lesson, at), driver);
+    await performAll(acts, solutionFiles(lesson, at, session), driver);
   } catch (error) {
     // A fault is refused if its node or pod is gone.
     if (error instanceof WorldFailure) return undefined;

@@ -8,7 +8,7 @@ const WORDS = '{{words}}';
 const PORT = '{{port}}';
 
 /** Quotes the words if YAML would read them as anything else. */
-export const asYaml = (words: string): string =>
+const asYaml = (words: string): string =>
   stringify(words, { lineWidth: 0, blockQuote: false, compat: 'yaml-1.1', doubleQuotedAsJSON: true }).trimEnd();
 
 /** Also hides `$PRICE` from the envsubst in start.sh. */
@@ -20,9 +20,9 @@ export const asHtml = (words: string): string =>
     .replaceAll(/\$(?=\{?PRICE)/g, '&#36;');
 
 /** A backtick becomes an entity, because a task's commands are found by their backticks. */
-export const asMarkdown = (words: string): string => words.replaceAll(/[\\*_[\]<>&~#]/g, '\\$&').replaceAll('`', '&#96;');
+const asMarkdown = (words: string): string => words.replaceAll(/[\\*_[\]<>&~#]/g, '\\$&').replaceAll('`', '&#96;');
 
-const asPattern = (words: string): string => words.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+export const asPattern = (words: string): string => words.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&');
 
 /** Returns the words as they must be written in the field `key` of `parent`. */
 function wordsFor(words: string, key: string, parent: Readonly<Record<string, unknown>>): string {

@@ -7,7 +7,14 @@ import { DEFAULT_CHOICES } from './site.ts';
 /** Matches the value of the site's variable. */
 const WORDS = /(?<=- name: ECHO_TEXT\n +value: )\S.*$/m;
 
-export const releasedWordsYaml = (): string | undefined => readStored('lessons.siteWords');
+const releasedWordsYaml = (): string | undefined => readStored('lessons.siteWords');
+
+/** The stored YAML is one line: plain text that may end in a comment, or quoted text without its own kind of quote. */
+export function releasedWords(): string | undefined {
+  const yaml = releasedWordsYaml();
+  const [, , quoted] = /^(["'])(.*)\1$/.exec(yaml ?? '') ?? [];
+  return quoted ?? yaml?.replace(/ #.*/, '').trim();
+}
 
 /** Gives an earlier revision the files that the student saw in it. */
 export function withReleasedWords(lesson: Lesson): Lesson {

@@ -2,7 +2,7 @@
 import '../kit/texts/lessons.ts';
 import i18next from 'i18next';
 import { loadBuiltInLesson } from '#app/lessons/content/on-demand.ts';
-import { type Lesson, filesBefore } from '#app/lessons/lesson.ts';
+import { type Lesson, filesBefore, withStart } from '#app/lessons/lesson.ts';
 import { fileNamedIn, firstFileOf, firstLineOf } from '#app/lessons/main-button/task-file.ts';
 import { latestLessonFor, lessonFor, loadLatest, loadLessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { begin, followClusterLesson, isFinished, lastCluster, next, noteEdit, setEditorFiles } from '#app/lessons/player.ts';
@@ -115,6 +115,8 @@ useLesson.subscribe(({ lesson, at, prediction }, before) => {
 useLesson.subscribe(({ lesson }, { lesson: previous }) => {
   const isLeft = previous && previous !== lesson && previous.id !== useCluster.getState().info?.lesson?.id;
   if (isLeft) dropUneditedFiles(previous);
+  // After a failed download the lesson goes on, and the next one tries again.
+  if (lesson?.site && lesson !== previous) ownSite().catch(() => undefined);
 });
 
 /** Shows the lesson of the cluster that has just been opened. */
@@ -153,12 +155,22 @@ async function prepareEditor(lesson: Lesson, task: number, keepEdits: boolean): 
   await filesLoaded;
   closeInspector();
   leaveScheduling();
+  // Another attempt at the same lesson may have begun with another site.
+  const open = useLesson.getState().lesson;
+  if (open?.site && open.id === lesson.id && open !== lesson) dropUneditedFiles(open);
   switchFiles(lesson.id);
   claimEarlierFiles(lesson);
   openLessonFiles(lesson, task, keepEdits);
 }
 
-async function startAnew(lesson: Lesson, assigned: Assigned | undefined): Promise<void> {
+/** Reading the site needs the YAML parser, so this is downloaded with the first lesson on the site. */
+const ownSite = () => import('./own-site.ts');
+
+async function startAnew(given: Lesson, assigned: Assigned | undefined): Promise<void> {
+  // Homework and tests start from the standard site, which is the same for the whole class.
+  const entry = given.site && !assigned ? await (await ownSite()).siteEntryOf(given) : undefined;
+  const lesson = entry?.lesson ?? withStart(given, undefined);
+
   await prepareEditor(lesson, 0, false);
   // A test or an assignment does not begin with the solution of an earlier attempt on screen.
   const earlier = useFiles.getState().files.filter(({ id, name }) => id !== fileIdOf(lesson, name));
@@ -168,6 +180,7 @@ async function startAnew(lesson: Lesson, assigned: Assigned | undefined): Promis
     writeStored(earlierAttemptKey(lesson), ids.join('\n') || undefined);
   }
   await beginOrLeave(lesson, assigned);
+  if (entry && useLesson.getState().lesson?.id === lesson.id) (await ownSite()).announceEntry(entry);
 }
 
 /** Starts a lesson at its first task, in a new cluster. If it is open for an assignment, it keeps that assignment and its revision. */
@@ -222,6 +235,7 @@ export async function adoptLessonFiles(progress: LessonProgress, files: readonly
     const saved = files.find(({ name }) => name === file.name) ?? file;
     openLessonFile(lesson, saved, fileWithId(fileIdOf(lesson, file.name))?.text === saved.text);
   }
+  showTaskFile(lesson, progress.task, given[0]?.name);
 }
 
 /** Adds saved files to the editor. The `continued` lessons go on with the saved version of their files; an edited one here is kept too. */
@@ -245,15 +259,24 @@ export async function importLessonSession(files: readonly SavedFile[], progress:
   await importFiles([...files, ...standIns], [progress]);
 }
 
+/** Whether the student has worked on their site since an attempt began, so that the lesson would now start from other files. */
+async function hasSiteMovedOn(lesson: Lesson, attempt: LessonProgress): Promise<boolean> {
+  const entry = lesson.site && (await (await ownSite()).siteEntryOf(lesson));
+  return entry !== undefined && JSON.stringify(entry.lesson.site?.start) !== JSON.stringify(lessonFor(attempt)?.site?.start);
+}
+
 /** Opens a lesson where the user left or finished it, or starts it. */
 export async function startLesson(lesson: Lesson, assigned?: Assigned): Promise<void> {
   const saved = lastCluster(lesson, await library.list(), assigned);
   if (!saved?.lesson || !(await loadLessonFor(saved.lesson))) return startAnew(lesson, assigned);
+
+  const hasProgress = saved.lesson.task > 0 || saved.summary.inputs > lesson.before.length;
+  if (!hasProgress && !assigned && (await hasSiteMovedOn(lesson, saved.lesson))) return startAnew(lesson, assigned);
+
   await restoreLessonFiles(saved);
   const outcome = saved.id === useCluster.getState().info?.id ? 'opened' : await openSavedCluster(saved.id);
   // After a failed download the saved cluster is still good, so the lesson does not start again.
   if (outcome === 'missing' || outcome === 'failed') return startAnew(lesson, assigned);
-  const hasProgress = saved.lesson.task > 0 || saved.summary.inputs > lesson.before.length;
   if (outcome === 'opened' && hasProgress && !isFinished(saved.lesson))
     notify(i18next.t('lesson.continued', { ns: 'work' }), {
       action: { label: i18next.t('lesson.restart', { ns: 'work' }), run: () => void restartLesson(lesson) },
@@ -278,8 +301,11 @@ export async function leaveLesson(): Promise<void> {
   notify(hasOwn ? i18next.t('left', { ns: 'lessons' }) : i18next.t('lesson.leftToEmpty', { ns: 'work' }));
 }
 
-/** Puts a text in one of the lesson's files. If that replaces the student's edits, returns the name of the file that keeps them. */
-export function showInEditor(lesson: Lesson, file: FileText): string | undefined {
+/**
+ * Puts a text in one of the lesson's files. If that replaces the student's edits, returns the name of the file that keeps them.
+ * @param sources the files from which the text was made, whose edits it still has
+ */
+export function showInEditor(lesson: Lesson, file: FileText, sources: readonly FileText[] = []): string | undefined {
   flushEdits();
   const open = fileNamed(file.name);
   const isUnedited = open !== undefined && isLessonText(lesson, file.name, open.text);
@@ -289,7 +315,7 @@ export function showInEditor(lesson: Lesson, file: FileText): string | undefined
     openLessonFile(lesson, file, false);
     return undefined;
   }
-  const hasEdits = !isUnedited && open.text !== file.text;
+  const hasEdits = !isUnedited && ![file, ...sources].some(({ text }) => text === open.text);
   const keptName = hasEdits ? fileWithId(addFile(open.name, open.text))?.name : undefined;
   setText(open.id, file.text);
   activateFile(open.id);

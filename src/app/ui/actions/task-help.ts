@@ -4,11 +4,13 @@ import { backgroundCluster } from '#app/lessons/background.ts';
 import { withEvents } from '#app/lessons/events/events.ts';
 import { rightAnswer } from '#app/lessons/goals/check.ts';
 import { hasCondition } from '#app/lessons/goals/goal.ts';
-import { type ActionTask, type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '#app/lessons/lesson.ts';
+import { type Act, type ActionTask, type Lesson, filesAfter, filesBefore, inputOf, writtenFiles } from '#app/lessons/lesson.ts';
 import { giveAnswer, reopenTask, resume } from '#app/lessons/player.ts';
 import { record, records } from '#app/lessons/progress.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import { type LessonWork, type TaskStart, canBeFinished, findTaskStart, trySolution } from '#app/lessons/run/restart.ts';
+import { lastUsedFiles, solutionFiles } from '#app/lessons/run/used-files.ts';
+import { PAGE } from '#app/lessons/site/site.ts';
 import { isHidden, setFeedback, setLessonBusy, useLesson } from '#app/lessons/state.ts';
 import { type FileText, isQuiet } from '#protocol/index.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
@@ -57,13 +59,14 @@ export async function isTaskLost(signal: AbortSignal): Promise<boolean> {
   }
 }
 
-/** Returns the lesson's files as the student last used them before the task. */
-function filesAt({ lesson, at, session }: LessonWork): readonly FileText[] {
-  const used = session.inputs.flatMap(({ input }, index) => {
-    const isOwn = index >= lesson.before.length && !input.event && !session.failed?.includes(index);
-    return isOwn && input.type === 'kubectl' ? input.files : [];
-  });
-  return filesBefore(lesson, at).map((file) => used.findLast(({ name }) => name === file.name) ?? file);
+/** Returns the files that "Do it for me" works on. The site's page is taken from the editor, because any text there is a page. */
+async function filesForSolution(lesson: Lesson, at: number): Promise<readonly FileText[]> {
+  if (!lesson.site) return filesBefore(lesson, at);
+
+  const files = solutionFiles(lesson, at, await world.save());
+  flushEdits();
+  const page = fileNamed(PAGE)?.text ?? '';
+  return files.map((file) => (file.name === PAGE && page.trim() !== '' ? { name: PAGE, text: page } : file));
 }
 
 /** Writes the files that differ from the editor's, and returns the names of the files that keep the student's edits. */
@@ -96,7 +99,7 @@ async function openStart(start: TaskStart): Promise<boolean> {
   reopenTask(lesson, start.at, start.records);
   flushEdits();
   const files = lesson.files.flatMap(({ name }) => fileNamed(name) ?? []);
-  const kept = writeFiles(lesson, filesAt(start));
+  const kept = writeFiles(lesson, lastUsedFiles(lesson, start.at, session));
   noteTaskRestart({ inputCount: session.inputs.length, undo: () => undoRestart(before, files, kept) });
   const text = i18next.t(start.isRebuilt ? 'restart.rebuilt' : 'restart.own', { ns: 'lessons' });
   const undo = (): void => void useWorld.getState().taskRestart?.undo();
@@ -136,6 +139,9 @@ async function makeSolvable(): Promise<boolean> {
   return start === 'solvable' || (start !== undefined && openStart(start));
 }
 
+/** Whether an action brings whole texts, as opposed to editing the ones that are there. */
+const isRewrite = (act: Act): boolean => ('apply' in act ? act.text !== undefined : 'command' in act && act.files !== undefined);
+
 async function performSolution(lesson: Lesson, at: number, task: ActionTask): Promise<void> {
   const { goal } = task;
   // Events that follow the solution are left to playback, so that the student sees them.
@@ -145,7 +151,7 @@ async function performSolution(lesson: Lesson, at: number, task: ActionTask): Pr
   const isOver = (): boolean => useLesson.getState().at !== at || (hasOwnWork && useLesson.getState().solved);
   const { generation } = useCluster.getState();
   const isOpen = (): boolean => useCluster.getState().generation === generation;
-  let files = filesBefore(lesson, at);
+  let files = await filesForSolution(lesson, at);
   for (const [index, act] of solution.entries()) {
     if (index > 0) await world.step('quiet');
     // The remaining actions must not reach a cluster that was opened meanwhile.
@@ -153,7 +159,8 @@ async function performSolution(lesson: Lesson, at: number, task: ActionTask): Pr
     // The steps so far are not a pause by the student.
     if (isOver()) return releasePause();
 
-    const kept = writtenFiles(act, files).flatMap((file) => showInEditor(lesson, file) ?? []);
+    const edited = lesson.site && !isRewrite(act) ? files : [];
+    const kept = writtenFiles(act, files).flatMap((file) => showInEditor(lesson, file, edited) ?? []);
     if (kept.length > 0) notify(keptText(kept));
     await world.input(inputOf(act, files), index === solution.length - 1);
     files = filesAfter(files, act);

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { useLecture } from '#app/lectures/state.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { isEmbedded } from '#app/state/embed.ts';
+import { isAtLeast } from '#app/lessons/site/site.ts';
 import { hasMainButton, useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { useScheduling } from '#app/state/scheduling.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
@@ -40,6 +41,7 @@ const Panes = lazyComponent(async () => (await import('../panels/terminal/Panes.
 const Narrator = lazyComponent(async () => (await import('../panels/transport/Narrator.tsx')).Narrator);
 export const Inspector = lazyComponent(async () => (await import('../panels/inspector/Inspector.tsx')).Inspector);
 const LessonPanel = lazyComponent(async () => (await import('../features/course/lessons/LessonPanel.tsx')).LessonPanel);
+const SiteWindow = lazyComponent(async () => (await import('../features/course/lessons/SiteWindow.tsx')).SiteWindow, { preload: false });
 const SheetPanel = lazyComponent(async () => (await import('../features/demos/sheets/SheetPanel.tsx')).SheetPanel, { preload: false });
 const FederationView = lazyComponent(async () => (await import('../views/federation/FederationView.tsx')).FederationView);
 const SummarySlide = lazyComponent(async () => (await import('../features/demos/SummarySlide.tsx')).SummarySlide);
@@ -167,10 +169,12 @@ export function NarratorRegion({ children }: { readonly children?: ReactNode }):
   // The result beside the knobs takes the caption's place.
   const isTryingKnobs = useDemo((state) => state.isTryingKnobs);
   const isSummary = useIsSummary();
+  const hasSite = useLesson(({ lesson }) => lesson?.site !== undefined && isAtLeast(lesson.site.stage, 'deployment'));
   if (isSummary || isTryingKnobs) return null;
   return (
     <Region panel="narrator" className={styles['narrator']}>
       {children}
+      {hasSite && <SiteWindow />}
       <Narrator offer={<TrialsOffer />} />
     </Region>
   );

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { VisitLog } from '#protocol/visits.ts';
 import visits from '#app/i18n/en/visits.ts';
 import { WINDOW_PX, type WindowSize, visitorWindowOf } from '#app/scenes/visits/window.ts';
+import { useCountedWindow } from './drawn-windows.ts';
 import styles from './VisitorWindow.module.css';
 
 i18next.addResourceBundle('en', 'visits', visits);
@@ -43,6 +44,8 @@ interface VisitorWindowProps {
   readonly size?: WindowSize;
   /** Its width in px, where it has less room than its size wants. */
   readonly width?: number;
+  /** The window is no part of a view. */
+  readonly isOutsideView?: boolean;
   /** Takes the place of the words and the marks, such as a button that makes the first visit. */
   readonly children?: React.ReactNode;
 }
@@ -54,6 +57,7 @@ export const VisitorWindow = memo(function VisitorWindow(props: VisitorWindowPro
   const { log, children, size = 'usual', width = WINDOW_PX[size].width } = props;
   const { t } = useTranslation('visits');
   const { address, state, lines, rows, marks } = visitorWindowOf(log, t, size, width);
+  useCountedWindow(!props.isOutsideView);
 
   return (
     <div

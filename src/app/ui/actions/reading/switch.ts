@@ -8,7 +8,7 @@ import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
+import { loadOwnExplainer } from '#app/explainers/load-own.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { storedStop } from '#app/lessons/stored-place.ts';
 import { pushAddress } from '#app/state/address.ts';
@@ -70,7 +70,7 @@ export async function readAt(address: URL, isInHistory = false): Promise<void> {
   if (!place) return;
 
   const mine = ++requests;
-  const explainer = EXPLAINER_IDS.includes(place.id) ? await loadExplainer(place.id).catch(() => undefined) : undefined;
+  const explainer = EXPLAINER_IDS.includes(place.id) ? await loadOwnExplainer(place.id).catch(() => undefined) : undefined;
   // Back may be pressed while a lesson is still being opened.
   await lastLeave;
   if (mine !== requests) return;

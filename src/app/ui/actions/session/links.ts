@@ -36,9 +36,10 @@ export interface Link {
 
 type LinkProblem = 'broken' | 'version' | 'tooLarge';
 
-/** A link has its files, and in a lesson the records of its tasks, beside the session's fields. */
+/** A link has its files, and in a lesson the records of its tasks and the site that it began with, beside the session's fields. */
 type LinkedSession = SavedSession & {
   readonly records?: unknown;
+  readonly site?: unknown;
   readonly files?: unknown;
   readonly whatIf?: unknown;
   readonly scene?: unknown;
@@ -50,7 +51,7 @@ export async function linkTo(session: LinkedSession, lesson?: LessonProgress, fi
   const address = releasedAddress();
   setLessonInAddress(address, lesson);
   address.searchParams.delete(LECTURE_PARAMETER);
-  const linked: LinkedSession = { ...session, records: lesson?.records, files, whatIf };
+  const linked: LinkedSession = { ...session, records: lesson?.records, site: lesson?.site, files, whatIf };
   const source = lesson?.source === undefined ? '' : `&${LESSON_FRAGMENT}${encodeText(lesson.source)}`;
   address.hash = `s=${encodeSession(linked)}${source}`;
   return address;
@@ -66,10 +67,10 @@ export async function readLink(): Promise<Link | LinkProblem | undefined> {
   const [encodedSession = '', encodedSource] = address.hash.slice(LINK_PREFIX.length).split(`&${LESSON_FRAGMENT}`);
   const decoded: LinkedSession | LinkProblem = decodeSession(encodedSession);
   if (typeof decoded === 'string') return decoded;
-  const { records, files: listed, whatIf, scene, stop, ...session }: LinkedSession = decoded;
+  const { records, site, files: listed, whatIf, scene, stop, ...session }: LinkedSession = decoded;
   const source = encodedSource === undefined ? undefined : decodeText(encodedSource);
   if (encodedSource !== undefined && source === undefined) return 'broken';
-  const lesson = checkProgress({ ...lessonInAddress(address), source, records });
+  const lesson = checkProgress({ ...lessonInAddress(address), source, records, site });
   const files = checkFiles(listed);
   if (files && files.length > FILES_MAX) return 'tooLarge';
   return {

@@ -6,7 +6,7 @@ import i18next from 'i18next';
 import { flushSync } from 'react-dom';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { type Explainer, paragraphsOf } from '#app/explainers/explainer.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
+import { loadOwnExplainer } from '#app/explainers/load-own.ts';
 import { deferWorkbenchTexts, loadWorkbenchTexts } from '#app/i18n/index.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { type ReadingPlace, isStaticPage, pageAddress, staticLanguage } from '#app/state/reading.ts';
@@ -63,7 +63,7 @@ export async function startReadingPage(root: HTMLElement, place: ReadingPlace): 
   // Start the worker now, so that it downloads while the page is drawn.
   worker();
 
-  const loading = EXPLAINER_IDS.includes(id) ? loadExplainer(id).catch(() => 'notLoaded' as const) : ('unknown' as const);
+  const loading = EXPLAINER_IDS.includes(id) ? loadOwnExplainer(id).catch(() => 'notLoaded' as const) : ('unknown' as const);
   if (isStaticPage) await loadFirstStyles();
   else enableStyles();
 

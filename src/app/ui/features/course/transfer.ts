@@ -5,6 +5,7 @@ import { lessonFor, loadRevisions } from '#app/lessons/lookup.ts';
 import { finishedLessons, isFinished, lastCluster } from '#app/lessons/player.ts';
 import { merged } from '#app/lessons/review/cards.ts';
 import { storeCards, storedCards } from '#app/lessons/review/store.ts';
+import { mergedSite, storeSite, storedSite } from '#app/lessons/site/store.ts';
 import { loadCourseProgress } from '#app/lessons/standing.ts';
 import { PROGRESS_LISTS, addIds, storedIds } from '#app/lessons/stored-progress.ts';
 import { library, saveCluster } from '#app/state/clusters/open.ts';
@@ -39,7 +40,7 @@ export async function exportProgress(): Promise<void> {
   flushEdits();
   const files = allFiles();
   const lists: IdLists = Object.fromEntries(PROGRESS_LISTS.map((name) => [name, [...storedIds(name)]]));
-  const progress = { ...lists, finished: [...finishedLessons()], started, review: storedCards(), files };
+  const progress = { ...lists, finished: [...finishedLessons()], started, review: storedCards(), files, site: storedSite() };
   downloadText('wheelhouse-progress.json', formatProgress(progress));
 }
 
@@ -90,6 +91,8 @@ export async function importProgress(file: Blob): Promise<ImportResult> {
   // Mark each cluster as changed, because a lesson continues in its most recently changed cluster.
   for (const { progress, session } of further) await library.update(library.add(session, { origin: 'lesson', lesson: progress }), 'work');
   const continued = further.map(({ progress }) => progress);
+  const continuedIds = continued.flatMap(({ id, assigned }) => (assigned ? [] : id));
+  if (read.site && !storeSite(mergedSite(storedSite(), read.site, continuedIds))) return { code: 'notStored' };
   await importFiles(read.files ?? further.flatMap(appliedLessonFiles), continued);
   const finished = finishedLessons().size - before.size;
   return { code: 'imported', finished, started: continued.filter((progress) => !isFinished(progress)).length };

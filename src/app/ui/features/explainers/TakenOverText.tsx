@@ -4,7 +4,7 @@ import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { paragraphsOf } from '#app/explainers/explainer.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
+import { loadOwnExplainer } from '#app/explainers/load-own.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import { editAddress } from '#app/state/address.ts';
 import { KNOB_PARAMETER_PREFIX, type ParagraphAddress, TAKEN_OVER_PARAMETER, explainerAddress } from '#app/state/reading.ts';
@@ -24,7 +24,7 @@ function addressBack({ id, stop }: ParagraphAddress): URL {
 export function TakenOverText({ id, stop }: ParagraphAddress): React.ReactNode {
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
-  const explainer = useResolved(useCallback(async () => (EXPLAINER_IDS.includes(id) ? loadExplainer(id) : undefined), [id]));
+  const explainer = useResolved(useCallback(async () => (EXPLAINER_IDS.includes(id) ? loadOwnExplainer(id) : undefined), [id]));
   // The paragraph belongs to the cluster that came with it, and an explainer that is opened later changes the address.
   const [isClosed, setClosed] = useState(() => !new URLSearchParams(globalThis.location.search).has(TAKEN_OVER_PARAMETER));
 

@@ -1,0 +1,43 @@
+// Chooses the site with which a student enters a lesson of the core path.
+import { isSameValue } from '#lib/yaml/rewrite.ts';
+import type { FileText } from '#protocol/index.ts';
+import { CORE_PATH } from '../content/course.ts';
+import { type Lesson, type Text, withStart } from '../lesson.ts';
+import { STAGES } from './stages/index.ts';
+import { type StoredSite, lessonWithEarlierSite } from './store.ts';
+
+export interface SiteEntry {
+  /** The lesson with its start. */
+  readonly lesson: Lesson;
+  /**
+   * `own`: the files are as the student left them. `updated`: they have finished the previous lesson in another way than the standard one,
+   * and their files were brought into line. `given`: they have jumped ahead.
+   */
+  readonly source: 'own' | 'updated' | 'given';
+  readonly need: Text;
+  /** The student's versions of the files that were changed. */
+  readonly replaced: readonly FileText[];
+}
+
+const linesOf = (text: string): readonly string[] => text.split(/\r?\n/).filter((line) => !/^(?:---)?\s*$/.test(line));
+
+/** Returns undefined if the lesson is not about the student's site. */
+export function enterSite(lesson: Lesson, stored: StoredSite, finished: ReadonlySet<string>): SiteEntry | undefined {
+  const index = CORE_PATH.indexOf(lesson.id);
+  if (!lesson.site || index < 0) return undefined;
+
+  const { stage } = lesson.site;
+  const earlier = stored.left[lessonWithEarlierSite(stored, lesson.id) ?? ''];
+  const entered = withStart(lesson, earlier ?? (stored.choices && { ...stored.choices, files: [] }));
+
+  const files = entered.site?.start?.files ?? [];
+  const isKept = ({ name, text }: FileText): boolean =>
+    earlier?.files.some((own) => own.name === name && isSameValue(linesOf(own.text), linesOf(text))) ?? false;
+  const changed = files.filter((file) => !isKept(file));
+  const replaced = earlier?.files.filter(({ name }) => changed.some((file) => file.name === name)) ?? [];
+
+  const isOwn = stage === 'none' || (earlier !== undefined && changed.length === 0);
+  const previous = CORE_PATH[index - 1] ?? '';
+  const followsOn = finished.has(previous) && stored.left[previous] !== undefined;
+  return { lesson: entered, source: isOwn ? 'own' : followsOn ? 'updated' : 'given', need: STAGES[stage].need, replaced };
+}

@@ -1,0 +1,98 @@
+// Carries the student's site through the lessons of the core path. Importing this module starts keeping it.
+import '../kit/texts/lessons.ts';
+import i18next from 'i18next';
+import type { Lesson } from '#app/lessons/lesson.ts';
+import { CORE_PATH } from '#app/lessons/content/course.ts';
+import { usedFiles } from '#app/lessons/run/used-files.ts';
+import { type SiteEntry, enterSite } from '#app/lessons/site/entry.ts';
+import { readLeftSite } from '#app/lessons/site/left.ts';
+import { DEFAULT_CHOICES, MANIFEST } from '#app/lessons/site/site.ts';
+import { storeSite, storedSite, withLeftSite } from '#app/lessons/site/store.ts';
+import { useLesson } from '#app/lessons/state.ts';
+import { storedIds } from '#app/lessons/stored-progress.ts';
+import { useCluster } from '#app/state/clusters/current.ts';
+import { useWorld, world } from '#app/state/store.ts';
+import { notifyUntilRead } from '../kit/notices.ts';
+import { usePreferences } from '../kit/preferences.ts';
+import { addFile, flushEdits, shownFiles, useFiles } from './files/files.ts';
+
+/** Returns the open lesson if it is the student's own work on their site. Homework is not, and a link may hold somebody else's. */
+function openSiteLesson(): Lesson | undefined {
+  const { lesson, at, assigned } = useLesson.getState();
+  const { origin, lesson: progress } = useCluster.getState().info ?? {};
+  const isOwn = (origin === 'lesson' || origin === 'copy') && !assigned && progress?.id === lesson?.id;
+  return lesson?.site && isOwn && at >= 0 && CORE_PATH.includes(lesson.id) ? lesson : undefined;
+}
+
+/** Stores the site of the open lesson. It does nothing while the page shows anything but the present. */
+async function keepSite(): Promise<void> {
+  const lesson = openSiteLesson();
+  const { model, status, preview } = useWorld.getState();
+  if (!lesson || status !== 'ready' || preview || model.position < model.endPosition) return;
+
+  flushEdits();
+  const editorFiles = shownFiles(useFiles.getState());
+  const isEdited = editorFiles.some(({ name, text }) => lesson.files.some((file) => file.name === name && file.text !== text));
+  // A lesson that was only opened must not hide the site that the student has built in an earlier one.
+  if (!isEdited && model.inputs.slice(lesson.before.length).every(({ input }) => input.event)) return;
+
+  const { generation } = useCluster.getState();
+  const unfinished = model.inputs.map((_input, index) => index).filter((index) => !hasSucceeded(index));
+  const applied = usedFiles(lesson, { inputs: model.inputs, failed: unfinished }).findLast(({ name }) => name === MANIFEST)?.text;
+  const left = await readLeftSite({ lesson, applied, editorFiles }, world);
+  if (left && useCluster.getState().generation === generation)
+    storeSite(withLeftSite(storedSite(), lesson.id, lesson.site?.start ?? DEFAULT_CHOICES, left));
+}
+
+function hasSucceeded(inputIndex: number): boolean {
+  return useWorld.getState().model.outputs.find((output) => output.inputIndex === inputIndex)?.exitCode === 0;
+}
+
+/** A query fails while a cluster opens or after the worker has died. The site then stays as it was last stored. */
+const keepSiteQuietly = (): void => void keepSite().catch(() => undefined);
+
+useWorld.subscribe(({ playing, model }, before) => {
+  const hasStopped = !playing && (before.playing || model.outputs !== before.model.outputs || model.inputs !== before.model.inputs);
+  if (hasStopped) keepSiteQuietly();
+});
+
+useLesson.subscribe(({ lesson, at, solved }, before) => {
+  if (lesson === before.lesson && (at !== before.at || solved !== before.solved)) keepSiteQuietly();
+});
+
+const EDIT_PAUSE_MS = 1_000;
+let editTimer: ReturnType<typeof setTimeout> | undefined;
+
+useFiles.subscribe(({ files }, before) => {
+  if (files === before.files || !openSiteLesson()) return;
+
+  clearTimeout(editTimer);
+  editTimer = setTimeout(keepSiteQuietly, EDIT_PAUSE_MS);
+});
+
+/** Returns how the student would now enter a lesson, or undefined if it is not about their site. */
+export async function siteEntryOf(lesson: Lesson): Promise<SiteEntry | undefined> {
+  await keepSite().catch(() => undefined);
+  return enterSite(lesson, storedSite(), storedIds('finished'));
+}
+
+/** Tells the student that the lesson did not start from their files as they left them, and offers those files. */
+export function announceEntry({ source, need, replaced }: SiteEntry): void {
+  if (source === 'own') return;
+
+  const { language } = usePreferences.getState();
+  const names = replaced.map(({ name }) => name).join(', ');
+  const isUpdated = source === 'updated' && replaced.length > 0;
+  const text = isUpdated
+    ? i18next.t('site.updated', { ns: 'lessons', names })
+    : i18next.t('site.given', { ns: 'lessons', need: need[language] });
+
+  const run = (): void => {
+    for (const file of replaced) addFile(file.name, file.text);
+  };
+  notifyUntilRead({
+    kind: 'done',
+    text,
+    ...(replaced.length > 0 && { action: { label: i18next.t('site.showOwn', { ns: 'lessons' }), run } }),
+  });
+}
