@@ -1,16 +1,20 @@
 // Writes and reads the link of a lecture.
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import { isObject } from '#lib/base/is-object.ts';
+import { type CarriedPictures, fitInLink, picturesOf, withCarriedPictures, withoutPictures } from '#app/state/carried-pictures.ts';
 import { checkFiles } from '#app/state/files/saved-files.ts';
 import { checkSession } from '#app/state/saved-session.ts';
 import { decodeText, encodeText } from '#app/state/share.ts';
 import { LECTURE_FRAGMENT, LECTURE_PARAMETER, type Lecture, type OwnMaterial, READY_LECTURE_IDS, readyLecture } from './lecture.ts';
 
-const ENTRIES_MAX = 60;
+export const ENTRIES_MAX = 60;
 const TITLE_MAX = 200;
 const OWN_ID = /^own([1-9]\d*)$/;
 
 export const ownId = (index: number): string => `own${index + 1}`;
+
+export const picturesOfLecture = ({ entries }: Pick<Lecture, 'entries'>): CarriedPictures | undefined =>
+  picturesOf(entries.flatMap(({ own }) => own?.session ?? []));
 
 export function writeLecture(address: URL, { readyId, entries }: Lecture): void {
   const ids = entries.map(({ id }) => id).join();
@@ -19,7 +23,10 @@ export function writeLecture(address: URL, { readyId, entries }: Lecture): void 
   address.searchParams.set(LECTURE_PARAMETER, readyId ?? list);
   address.search = address.search.replaceAll('%2C', ',');
 
-  const own = entries.flatMap((entry) => entry.own ?? []);
+  const whole = entries.flatMap((entry) => entry.own ?? []);
+  const own = fitInLink(picturesOfLecture({ entries }))
+    ? whole
+    : whole.map((each) => ({ ...each, session: withoutPictures(each.session) }));
   address.hash = own.length > 0 ? LECTURE_FRAGMENT + encodeText(JSON.stringify(own)) : '';
 }
 
@@ -44,20 +51,22 @@ function checkOwn(value: unknown): OwnMaterial | LectureProblem {
   if (session === 'broken' || !(session.demo?.marks.length || session.sheet)) return { problem: 'damaged' };
   return {
     title: typeof value['title'] === 'string' ? value['title'].slice(0, TITLE_MAX) : '',
-    session,
+    session: withCarriedPictures(session),
     files: checkFiles(value['files']),
   };
 }
+
+const idsIn = (list: string): readonly string[] => list.split(/[\s,，]+/).filter(Boolean);
+
+/** Counts the entries of a link. Only the first `ENTRIES_MAX` are read. */
+export const entryCountOf = ({ searchParams }: URL): number => idsIn(searchParams.get(LECTURE_PARAMETER) ?? '').length;
 
 export function readLecture({ searchParams, hash }: URL): Lecture | LectureProblem {
   const list = (searchParams.get(LECTURE_PARAMETER) ?? '').trim();
   const readyId = READY_LECTURE_IDS.find((id) => id === list);
   if (readyId) return readyLecture(readyId);
 
-  const ids = list
-    .split(/[\s,，]+/)
-    .filter(Boolean)
-    .slice(0, ENTRIES_MAX);
+  const ids = idsIn(list).slice(0, ENTRIES_MAX);
   const unknown = ids.find((id) => !EXPLAINER_IDS.includes(id) && !OWN_ID.test(id));
   if (unknown !== undefined) return { problem: 'unknown', id: unknown };
   if (ids.length === 0) return { problem: 'empty' };

@@ -4,12 +4,16 @@ import type { FileText } from '#protocol/index.ts';
 const FENCE = /^[ \t>]*(?:```|~~~)/m;
 const HEADING = /^#{1,6} \S/m;
 const COMMAND = /^.{0,60}?(?:\b(?:kubectl|helm|minikube|docker)|^k) [a-z-]/m;
+const MARP_LINE = /^marp *: *true/m;
 const MANIFEST_LINE = /^(?:apiVersion|kind):/m;
 
 export const hasMarkdownName = (name: string): boolean => /\.(?:md|markdown|mdx|mdown|qmd)$/i.test(name);
 
-/** Whether a Markdown file has anything to run. */
-export const isSheetFile = ({ name, text }: FileText): boolean => hasMarkdownName(name) && (COMMAND.test(text) || MANIFEST_LINE.test(text));
+export const hasPictureName = (name: string): boolean => /\.(?:png|jpe?g|jfif|gif|webp|avif|bmp|svg|heic|tiff?)$/i.test(name);
+
+/** Whether a Markdown file has anything to run, or is a Marp deck. */
+export const isSheetFile = ({ name, text }: FileText): boolean =>
+  hasMarkdownName(name) && (COMMAND.test(text) || MANIFEST_LINE.test(text) || MARP_LINE.test(text));
 
 /** Whether a text under any name is Markdown with commands. A manifest that quotes Markdown, or has a stray fence below it, is not. */
 export function readsAsSheet(text: string): boolean {

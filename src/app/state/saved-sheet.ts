@@ -28,6 +28,8 @@ function pictureOf(value: unknown): readonly SheetPicture[] {
   return [{ source, problem: problem === 'tooLarge' || problem === 'leftOut' ? problem : 'unreadable' }];
 }
 
+export const checkPictures = (value: unknown): readonly SheetPicture[] => listOf(value).flatMap(pictureOf);
+
 /** Returns undefined if there is no text. Invalid progress is dropped, and a text above the limit is refused when it is read. */
 export function checkSheet(value: unknown): SavedSheet | undefined {
   if (!isObject(value)) return undefined;
@@ -43,6 +45,6 @@ export function checkSheet(value: unknown): SavedSheet | undefined {
     runs: listOf(runs).flatMap(runOf),
     written: listOf(written).filter(isCount),
     ...(isObject(reading) && { reading: readingOf(reading) }),
-    ...(Array.isArray(pictures) && { pictures: listOf(pictures).flatMap(pictureOf) }),
+    ...(Array.isArray(pictures) && { pictures: checkPictures(pictures) }),
   };
 }

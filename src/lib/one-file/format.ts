@@ -22,6 +22,8 @@ export interface Start {
   readonly entry: string;
   /** The query and the fragment of the address at which the file opens, or ''. */
   readonly address: string;
+  /** The state of that address's history entry, which holds what an address has no room for. */
+  readonly state?: unknown;
 }
 
 export const START_ID = 'one-file-start';

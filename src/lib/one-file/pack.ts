@@ -6,6 +6,8 @@ export interface PackOptions {
   readonly read: (path: string) => Promise<Uint8Array>;
   /** The query and the fragment at which the file opens. */
   readonly address?: string | undefined;
+  /** The state of that address's history entry. */
+  readonly state?: unknown;
   /** Reports the share that has been packed, from 0 to 1. */
   readonly onProgress?: ((share: number) => void) | undefined;
 }
@@ -56,11 +58,11 @@ function withBlobs(policy: string, loaderSource: string): string {
 const jsonForScript = (value: unknown): string => JSON.stringify(value).replaceAll('<', '\\u003c');
 
 /** Returns index.html with the loader, cut where the site's files go. */
-function pageAround(index: string, icon: Uint8Array, list: PackingList, address: string): readonly [string, string] {
+function pageAround(index: string, icon: Uint8Array, list: PackingList, { address = '', state }: PackOptions): readonly [string, string] {
   const [[, policy] = [], [, entry] = []] = [POLICY.exec(index) ?? undefined, ENTRY.exec(index) ?? undefined];
   if (policy === undefined || entry === undefined) throw new Error('index.html is not the page of a built site');
 
-  const start: Start = { release: list.release, entry, address };
+  const start: Start = { release: list.release, entry, address, state: state ?? undefined };
   const head = [
     `<meta http-equiv="Content-Security-Policy" content="${withBlobs(policy, list.loaderSource)}">`,
     `<script type="application/json" id="${START_ID}">${jsonForScript(start)}</script>`,
@@ -101,9 +103,9 @@ async function packFiles({ files }: PackingList, { read, onProgress }: PackOptio
 
 /** Returns the text of the one file, in pieces. */
 export async function packSite(options: PackOptions): Promise<readonly string[]> {
-  const { read, address = '' } = options;
+  const { read } = options;
   const list = JSON.parse(textOf(await read(PACKING_LIST))) as PackingList;
-  const [before, after] = pageAround(textOf(await read('index.html')), await read('favicon.svg'), list, address);
+  const [before, after] = pageAround(textOf(await read('index.html')), await read('favicon.svg'), list, options);
 
   const licence = `<script type="text/plain">\n${list.licence.replaceAll('<', '&lt;')}</script>\n`;
   return [before, licence, ...(await packFiles(list, options)), `<script type="text/plain" id="${END_ID}"></script>\n`, after];

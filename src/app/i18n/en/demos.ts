@@ -57,6 +57,7 @@ export default {
     link: {
       unknown: 'There is no lecture or demo called “{{id}}”. Use one of {{ids}}, or put a lecture together under Present.',
       empty: 'The link names no lecture. Use one of {{ids}}, or put a lecture together under Present.',
+      tooMany: 'This lecture has {{total}} parts, and its link opens only the first {{limit}}. Split it into several lectures.',
       damaged: 'The link to this lecture is incomplete. Copy all of it, with the part after #.',
       newer: 'This lecture comes from a newer version of Wheelhouse. Reload the page and try again.',
     },

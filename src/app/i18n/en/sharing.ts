@@ -32,6 +32,11 @@ export default {
     damaged: '{{name}} is damaged. Ask for it again.',
     newer: '{{name}} was saved by a newer Wheelhouse. Open it there.',
   },
+  pictures: {
+    leftOut: 'The pictures make the link too long, so it has none. A file has them all.',
+    long: 'The pictures make the link {{total}} characters long, which is too long for some chat and mail programs. A file is safer.',
+    save: 'Save as a file',
+  },
   embed: {
     title: 'Embed in slides or a course page',
     explain: 'The embed shows this view at this moment, with its caption and playback controls. It saves nothing.',

@@ -1,8 +1,9 @@
 // Finds the sheets among the files that the user has picked or dropped.
+import { baseName } from '#lib/shell/paths.ts';
 import { readText } from '#app/state/read-text.ts';
 import type { PackedFile } from '#app/state/zip.ts';
 import type { FileText } from '#protocol/index.ts';
-import { hasMarkdownName, isScenarioIndex, isSheetFile, readsAsSheet } from '../markdown.ts';
+import { hasMarkdownName, hasPictureName, isScenarioIndex, isSheetFile, readsAsSheet } from '../markdown.ts';
 import { folderOf, isBelow, projectOf } from '../paths.ts';
 import { isGuide } from '../plan/guides.ts';
 import { roleOf } from '../roles.ts';
@@ -40,6 +41,24 @@ export async function withSheetFiles(read: ReadFiles, { files }: Listing): Promi
   const sheets = (await readTexts(otherMarkdown, SHEETS_MAX)).filter(isSheetFile);
   const added = [...(await readTexts(unread.filter(isOfScenario), MAX_FILES)), ...sheets];
   return { ...read, files: [...read.files, ...added], skipped: read.skipped - added.length };
+}
+
+/** The files that lie beside a deck's Markdown: its theme, its exports and the sources of its pictures. */
+const BESIDE_DECK = /\.(?:css|html?|pdf|pptx|key|drawio|excalidraw|mp4|woff2?)$/i;
+
+/** Returns the Markdown file of a folder that has only slides, with or without commands, and their pictures. */
+export async function readDeck({ files }: Listing): Promise<ReadFiles | undefined> {
+  const own = files.filter(({ path }) => !isClutter(path));
+  const texts = own.filter(({ path }) => !hasPictureName(path) && !BESIDE_DECK.test(path));
+  const decks = texts.length > 1 ? texts.filter(({ path }) => !isGuide(path)) : texts;
+  if (decks.length !== 1 || !texts.every(({ path }) => hasMarkdownName(path)) || !own.some(({ path }) => hasPictureName(path)))
+    return undefined;
+
+  const read = await readTexts(decks, 1);
+  // A command may need a page or a style sheet that the text names.
+  const isForCommands = (file: FileText): boolean =>
+    own.some(({ path }) => BESIDE_DECK.test(path) && isSheetFile(file) && file.text.includes(baseName(path)));
+  return read.length === 1 && !read.some(isForCommands) ? { files: read, sessions: [], refused: [], skipped: 0 } : undefined;
 }
 
 /**

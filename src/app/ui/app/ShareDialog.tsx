@@ -1,10 +1,11 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOnDisk } from '#app/state/address.ts';
-import { writeLecture } from '#app/lectures/link.ts';
+import { picturesOfLecture, writeLecture } from '#app/lectures/link.ts';
 import { useLecture } from '#app/lectures/state.ts';
+import { picturesOf } from '#app/state/carried-pictures.ts';
 import { pageAddress } from '#app/state/reading.ts';
-import { type Handout, saveLinkFile } from '../actions/files/hand-out.ts';
+import { type Handout, LONG_ADDRESS, pictureWarning, saveLinkFile } from '../actions/files/hand-out.ts';
 import { OneFileSection } from '../features/export/OneFileSection.tsx';
 import { EmbedSection } from '../features/export/EmbedSection.tsx';
 import { ExportSection } from '../features/export/ExportSection.tsx';
@@ -20,11 +21,8 @@ import { LinkFiles } from '../features/export/LinkFiles.tsx';
 import { addStepParameters } from './useViewAddress.ts';
 import type { LinkChoices } from '#app/project/link-contents.ts';
 import { lessonLink } from '#app/lessons/link.ts';
-import { useHasSheet } from '#app/state/sheet.ts';
+import { useHasSheet, useSheet } from '#app/state/sheet.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
-
-/** Some chat and mail programs truncate URLs longer than this. */
-const LONG_ADDRESS = 8_000;
 
 type Link = ({ readonly address: string } & Partial<Omit<SharedLink, 'address'>>) | { readonly problem: string } | undefined;
 
@@ -54,11 +52,12 @@ function useLink(choices: LinkChoices, isSheetAtStart: boolean): Link {
 /** Returns what a file hands out. A lecture outlasts the cluster that is open in it. */
 function useHandout(address: string | undefined, shared: 'cluster' | 'lesson' | 'sheet'): Handout | undefined {
   const lecture = useLecture((state) => state.lecture);
-  if (!lecture) return address === undefined ? undefined : { link: new URL(address), name: shared };
+  const sheet = useSheet((state) => state.saved);
+  if (!lecture) return address === undefined ? undefined : { link: new URL(address), name: shared, pictures: picturesOf([{ sheet }]) };
 
   const link = pageAddress();
   writeLecture(link, lecture);
-  return { link, name: `lecture${lecture.readyId ? `-${lecture.readyId}` : ''}` };
+  return { link, name: `lecture${lecture.readyId ? `-${lecture.readyId}` : ''}`, pictures: picturesOfLecture(lecture) };
 }
 
 function LinkLine({ link, handout }: { readonly link: Link; readonly handout: Handout | undefined }): React.JSX.Element {
@@ -76,6 +75,8 @@ function LinkLine({ link, handout }: { readonly link: Link; readonly handout: Ha
         {t('sharing:linkFile.save')}
       </Button>
     );
+
+  const warning = handout && pictureWarning(handout);
   return (
     <>
       <div className={styles['line']}>
@@ -89,7 +90,24 @@ function LinkLine({ link, handout }: { readonly link: Link; readonly handout: Ha
         />
         <CopyButton main text={link.address} />
       </div>
-      {link.address.length > LONG_ADDRESS && <p className={styles['note']}>{t('share.tooLong', { count: link.address.length })}</p>}
+      {handout && warning !== undefined && (
+        <div className={styles['file']} data-testid="share-pictures">
+          <p className={styles['problem']} role="status">
+            {warning}
+          </p>
+          <Button
+            look="outlined"
+            icon="download"
+            data-testid="share-link-file"
+            onClick={() => void saveLinkFile(handout).catch(reportFailure)}
+          >
+            {t('sharing:pictures.save')}
+          </Button>
+        </div>
+      )}
+      {warning === undefined && link.address.length > LONG_ADDRESS && (
+        <p className={styles['note']}>{t('share.tooLong', { count: link.address.length })}</p>
+      )}
     </>
   );
 }

@@ -3,19 +3,20 @@ import i18next from 'i18next';
 import { ASSIGNMENT_FORMAT, ATTEMPT_MAX_MB, isAttempt, readFormat } from '#app/lessons/homework/attempt.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
 import { importCluster, library } from '#app/state/clusters/open.ts';
-import { isSheetFile } from '#app/project/markdown.ts';
+import { hasPictureName, isSheetFile } from '#app/project/markdown.ts';
 import { projectOf } from '#app/project/paths.ts';
 import { useLessonMenu } from '../actions/course-menu.ts';
 import { addToEditor } from '../actions/files/add-files.ts';
 import { reportFailure } from '../actions/files/actions.ts';
 import { fileNamed, isOwnFile, switchFiles } from '../actions/files/files.ts';
+import { noteOpenedPictures } from '../actions/sheets/opened-pictures.ts';
 import { type Notice, notify, notifyUntilRead } from '../kit/notices.ts';
 import { type Listing, type PickedFile, filesInFolders, listFiles } from '#app/project/open/list-files.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles } from '#app/project/open/read-files.ts';
 import { startDemo } from '../actions/demos/present.ts';
 import { LINK_FILE_EXTENSION, LINK_FILE_FORMAT } from '#app/state/files/link-file.ts';
 import type { SessionFile } from '#app/state/files/session-file.ts';
-import { mainSheetOf, withSheetFiles } from '#app/project/open/sheets.ts';
+import { mainSheetOf, readDeck, withSheetFiles } from '#app/project/open/sheets.ts';
 import { openListing } from '#app/project/open/open.ts';
 
 const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
@@ -84,7 +85,9 @@ const isFromCluster = ({ text }: { readonly text: string }): boolean => /\buid"?
 /** Nodes cannot be applied, so files with them are copied into the simulator at once. */
 const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatable"?:/.test(text);
 
-async function openWithFiles(sheet: ReadFiles['files'][number], read: Opened): Promise<void> {
+async function openWithFiles(sheet: ReadFiles['files'][number], opened: Opened): Promise<void> {
+  // The sheet reads its pictures itself.
+  const read = { ...opened, refused: opened.refused.filter(({ name }) => !hasPictureName(name)) };
   const isOpened = await (await import('../actions/sheets/open.ts')).openSheet(sheet, read.files);
   const names = read.files.map(({ name }) => name);
   if (isOpened && read.refused.length > 0) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
@@ -105,6 +108,10 @@ function sheetOfferAmong(names: readonly string[]): Notice['action'] {
 
 /** Returns undefined if there are too many files. A course's folder, which has sheets, opens with as many as there is room for. */
 async function readListing(listing: Listing): Promise<Opened | undefined> {
+  noteOpenedPictures(listing.files);
+  const deck = await readDeck(listing);
+  if (deck) return deck;
+
   const opened = await openListing(listing);
   if (opened !== 'tooManyFiles') return withSheetFiles(opened, listing);
 

@@ -21,7 +21,7 @@ function isFirstLoadInTab(): boolean {
 }
 
 /** Goes to the address that the file includes, unless it was opened with one of its own. */
-function openIncluded(address: string): void {
+function openIncluded({ address, state }: Start): void {
   const given = [...new URLSearchParams(location.search)];
   const isBare = location.hash === '' && given.every(([name]) => PREFERENCES.has(name));
   if (address === '' || !isFirstLoadInTab() || !isBare) return;
@@ -29,7 +29,7 @@ function openIncluded(address: string): void {
   const { search, hash } = new URL(address, location.href);
   const included = Object.assign(new URL(location.href), { search, hash });
   for (const [name, value] of given) included.searchParams.set(name, value);
-  history.replaceState(null, '', included);
+  history.replaceState(state ?? null, '', included);
 }
 
 /** Takes the files out of the document, which would otherwise have a thousand more elements. */
@@ -43,10 +43,11 @@ function takeFiles(): PackedFiles {
 }
 
 async function startPage(loader: string): Promise<void> {
-  const { release, entry, address } = JSON.parse(document.getElementById(START_ID)?.textContent ?? '') as Start;
+  const start = JSON.parse(document.getElementById(START_ID)?.textContent ?? '') as Start;
+  const { release, entry } = start;
   const newer = claimStorage(release);
   if (newer) await confirmMessage(olderThan(newer, release));
-  openIncluded(address);
+  openIncluded(start);
 
   // The file is its own offline copy, and a service worker beside it would belong to another site.
   Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');

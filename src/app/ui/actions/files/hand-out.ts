@@ -3,14 +3,19 @@ import '../../kit/texts/sharing.ts';
 import i18next from 'i18next';
 import { readText } from '#app/state/read-text.ts';
 import { isOnDisk } from '#app/state/address.ts';
-import { LINK_FILE_EXTENSION, formatLinkFile, parseLinkFile, queryAndFragmentOf } from '#app/state/files/link-file.ts';
+import { type CarriedPictures, fitInLink, stateWithPictures } from '#app/state/carried-pictures.ts';
+import { LINK_FILE_EXTENSION, formatLinkFile, parseLinkFile, picturesInLinkFile, queryAndFragmentOf } from '#app/state/files/link-file.ts';
 import { pageAddress, siteAddress } from '#app/state/reading.ts';
 import { copyText } from '../../kit/clipboard.ts';
 import { notify, notifyUntilRead } from '../../kit/notices.ts';
+import { reportFailure } from './actions.ts';
 
 /** Chromium accepts no longer address. */
 const ADDRESS_MAX = 2 * 1024 * 1024 - 4096;
-const LINK_FILE_MAX_BYTES = 2 * ADDRESS_MAX;
+/** A link file may also have pictures. */
+const LINK_FILE_MAX_BYTES = 64 * 1024 * 1024;
+/** Some chat and mail programs truncate URLs longer than this. */
+export const LONG_ADDRESS = 8_000;
 
 const downloads = () => import('./download.ts');
 
@@ -18,15 +23,27 @@ const downloads = () => import('./download.ts');
 export interface Handout {
   readonly link: URL;
   readonly name: string;
+  /** The pictures of its sheets, whether or not the link has them. */
+  readonly pictures?: CarriedPictures | undefined;
+}
+
+const leftOutOf = ({ pictures }: Handout): CarriedPictures | undefined => (fitInLink(pictures) ? undefined : pictures);
+
+/** Says that pictures have made a link too long, if they have. */
+export function pictureWarning(handout: Handout): string | undefined {
+  const { length } = handout.link.href;
+  if (leftOutOf(handout)) return i18next.t('pictures.leftOut', { ns: 'sharing' });
+  return handout.pictures && length > LONG_ADDRESS ? i18next.t('pictures.long', { ns: 'sharing', total: length }) : undefined;
 }
 
 function checkLength(link: URL): void {
   if (link.href.length > ADDRESS_MAX) throw new Error(i18next.t('oneFile.tooLarge', { ns: 'sharing' }));
 }
 
-export async function saveLinkFile({ link, name }: Handout): Promise<void> {
+export async function saveLinkFile(handout: Handout): Promise<void> {
+  const { link, name } = handout;
   checkLength(link);
-  (await downloads()).downloadText(name + LINK_FILE_EXTENSION, formatLinkFile(link));
+  (await downloads()).downloadText(name + LINK_FILE_EXTENSION, formatLinkFile(link, leftOutOf(handout)));
   notify(i18next.t('linkFile.saved', { ns: 'sharing' }));
 }
 
@@ -35,16 +52,22 @@ export async function shareLink(handout: Handout, copied: string): Promise<void>
   if (isOnDisk) return saveLinkFile(handout);
 
   await copyText(handout.link.href);
-  notify(copied);
+
+  const warning = pictureWarning(handout);
+  if (warning === undefined) return notify(copied);
+
+  const action = { label: i18next.t('pictures.save', { ns: 'sharing' }), run: () => void saveLinkFile(handout).catch(reportFailure) };
+  notifyUntilRead({ kind: 'problem', text: warning, action });
 }
 
 export async function openLinkFile(file: Blob, name: string): Promise<void> {
   const decoded = await readText(file, LINK_FILE_MAX_BYTES);
-  const link = typeof decoded === 'object' ? parseLinkFile(decoded.text, pageAddress()) : 'damaged';
+  const text = typeof decoded === 'object' ? decoded.text : '';
+  const link = parseLinkFile(text, pageAddress());
   if (typeof link === 'string') return notifyUntilRead({ kind: 'problem', text: i18next.t(`linkFile.${link}`, { ns: 'sharing', name }) });
 
   // `assign` would not load the page again if only the fragment differed.
-  globalThis.history.pushState(null, '', link);
+  globalThis.history.pushState(stateWithPictures(picturesInLinkFile(text)), '', link);
   globalThis.location.reload();
 }
 
@@ -62,6 +85,7 @@ export async function saveOneFile(handout: Handout | undefined, onProgress: (sha
   if (handout) checkLength(handout.link);
 
   const [{ packSite }, { downloadPieces }] = await Promise.all([import('#lib/one-file/pack.ts'), downloads()]);
-  const pieces = await packSite({ read: readSiteFile, address: handout && queryAndFragmentOf(handout.link), onProgress });
+  const start = handout && { address: queryAndFragmentOf(handout.link), state: stateWithPictures(leftOutOf(handout)) };
+  const pieces = await packSite({ read: readSiteFile, ...start, onProgress });
   downloadPieces(`${handout?.name ?? 'wheelhouse'}.html`, pieces);
 }

@@ -20,6 +20,7 @@ const FILES_MAX = 1_000;
 
 /** Compression needs a library, which loads on demand. */
 const codec = () => import('#app/state/share.ts');
+const carriedPictures = () => import('#app/state/carried-pictures.ts');
 
 export interface Link {
   readonly session: SavedSession;
@@ -47,11 +48,12 @@ type LinkedSession = SavedSession & {
 };
 
 export async function linkTo(session: LinkedSession, lesson?: LessonProgress, files?: readonly FileText[], whatIf?: object): Promise<URL> {
-  const { encodeSession, encodeText } = await codec();
+  const [{ encodeSession, encodeText }, { fitInLink, picturesOf, withoutPictures }] = await Promise.all([codec(), carriedPictures()]);
   const address = releasedAddress();
   setLessonInAddress(address, lesson);
   address.searchParams.delete(LECTURE_PARAMETER);
-  const linked: LinkedSession = { ...session, records: lesson?.records, site: lesson?.site, files, whatIf };
+  const fitting = fitInLink(picturesOf([session])) ? session : withoutPictures(session);
+  const linked: LinkedSession = { ...fitting, records: lesson?.records, site: lesson?.site, files, whatIf };
   const source = lesson?.source === undefined ? '' : `&${LESSON_FRAGMENT}${encodeText(lesson.source)}`;
   address.hash = `s=${encodeSession(linked)}${source}`;
   return address;
@@ -74,7 +76,7 @@ export async function readLink(): Promise<Link | LinkProblem | undefined> {
   const files = checkFiles(listed);
   if (files && files.length > FILES_MAX) return 'tooLarge';
   return {
-    session,
+    session: session.sheet?.pictures ? (await carriedPictures()).withCarriedPictures(session) : session,
     ...(lesson && { lesson }),
     ...(files && { files }),
     ...(whatIf !== undefined && { whatIf }),

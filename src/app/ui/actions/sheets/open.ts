@@ -9,23 +9,25 @@ import { DEFAULT_CONFIG, withCurrentDefaults } from '#app/state/config.ts';
 import { currentMode } from '#app/state/mode.ts';
 import { unplayedSheet } from '#app/state/sheet.ts';
 import { world } from '#app/state/store.ts';
-import type { FileText, WorldConfig } from '#protocol/index.ts';
+import type { FileText, SavedSheet, WorldConfig } from '#protocol/index.ts';
 import { notifyUntilRead } from '../../kit/notices.ts';
 import { fileWithId, flushEdits, shownFiles, useFiles, writeFile } from '../files/files.ts';
 import { filesLoaded } from '../files/persistence.ts';
 import { closeInspector } from '../layout.ts';
 import { readSheet } from './current.ts';
+import { openedPictures } from './opened-pictures.ts';
 
 const CLUSTER_NAME_MAX = 80;
 
 /** Opens a sheet in a new cluster of the given configuration. `keptFiles` names the files that no block may overwrite. */
 export async function openSheetIn(
   config: WorldConfig,
-  { name, text }: FileText,
+  { name, text, pictures }: Pick<SavedSheet, 'name' | 'text' | 'pictures'>,
   keptFiles: readonly string[] = [],
   onOpened?: () => void,
 ): Promise<OpenOutcome> {
-  const source = { name, text, reading: { revision: CURRENT_REVISION, corrections: [], keptFiles } };
+  const reading = { revision: CURRENT_REVISION, corrections: [], keptFiles };
+  const source = { name, text, reading, ...(pictures?.[0] && { pictures }) };
 
   const sheet = readSheet(source);
   if (typeof sheet !== 'object') {
@@ -46,7 +48,10 @@ export async function openSheet(file: FileText, files: readonly FileText[]): Pro
     return false;
   }
 
-  const sheet = scenario?.sheet ?? file;
+  const written = scenario?.sheet ?? file;
+  const pictures = openedPictures().length > 0 ? await (await import('./pictures.ts')).readPictures(written, openedPictures()) : [];
+  const sheet = { ...written, pictures };
+
   // A block can only be written under a name that the text has.
   const keptFiles = (scenario?.files ?? files.filter(({ name }) => file.text.includes(baseName(name)))).map(({ name }) => name);
 

@@ -100,6 +100,7 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   const { t } = useTranslation('demos');
   const command = useChapterCommand();
   const title = useDemo(({ demo }) => demo.title);
+  const isOwnDemo = useDemo(({ demo }) => demo.readyId === undefined);
   const presenter = usePreferences((state) => state.presenter);
   const isAnswered = useIsAnswered(cursor);
   const chapter = chapters[cursor.index];
@@ -114,13 +115,15 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   const { mark } = chapter;
   const { number, count } = placeAmongShown(chapters, cursor);
   const isQuestionTitle = presenter && mark.question !== undefined;
+  // A teacher's own name for the chapter could give the answer away, so it comes with the answer.
+  const showsName = !isQuestionTitle || (isOwnDemo && isAnswered && mark.name !== undefined);
   const isAboveOutput = mark.output && chapter.lastJoinedIndex === undefined && (mark.offset || (presenter && isAnswered));
   // The command could be the answer to an open question.
   const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput;
   return (
     <>
       <ChapterCount chapter={mark.deeper ? `${number}+` : number} count={count} />
-      <strong data-testid="demo-name" hidden={isQuestionTitle}>
+      <strong data-testid="demo-name" hidden={!showsName}>
         {chapterName(chapter)}
       </strong>
       {isQuestionTitle && <Question mark={mark} isAnswered={isAnswered} />}

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { isOnDisk } from '#app/state/address.ts';
 import { type Outline, topicsIn } from '#app/explainers/outline.ts';
 import { type Lecture, READY_LECTURE_IDS, type ReadyLectureId, readyLecture } from '#app/lectures/lecture.ts';
-import { writeLecture } from '#app/lectures/link.ts';
+import { ENTRIES_MAX, picturesOfLecture, writeLecture } from '#app/lectures/link.ts';
 import { pageAddress } from '#app/state/reading.ts';
 import { closeLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
@@ -42,7 +42,7 @@ function Actions({ lecture, outline, title }: LectureProps & { readonly title: s
   function handout(): Handout {
     const link = pageAddress();
     writeLecture(link, lecture);
-    return { link, name: title };
+    return { link, name: title, pictures: picturesOfLecture(lecture) };
   }
 
   return (
@@ -133,6 +133,7 @@ function OwnLecture({ ids, materials, outline }: OwnProps & { readonly outline: 
           </li>
         ))}
       </ol>
+      {ids.length > ENTRIES_MAX && <p role="alert">{t('lecture.link.tooMany', { total: ids.length, limit: ENTRIES_MAX })}</p>}
       <Actions lecture={lectureOf(ids, materials)} outline={outline} title={t('lecture.own')} />
     </section>
   );

@@ -4,7 +4,9 @@ import { loadExplainer } from '#app/explainers/load.ts';
 import { type Outline, topicsIn } from '#app/explainers/outline.ts';
 import { withoutMarkup } from '#app/explainers/recorder.ts';
 import { type LectureEntry, type OwnMaterial, minutesOf, minutesOfDemo } from '#app/lectures/lecture.ts';
+import { chaptersOf } from '#app/scenes/story/chapters.ts';
 import type { ChapterMark, DemoText } from '#protocol/index.ts';
+import { titleText } from '../../../actions/demos/chapters.ts';
 
 export type PrintedStep = Pick<ChapterMark, 'name' | 'note' | 'question' | 'options' | 'right' | 'answer' | 'closing' | 'deeper'> & {
   /** For each wrong option in order, why it is wrong. */
@@ -21,12 +23,15 @@ export interface Part {
 }
 
 /** A sheet is not read for this estimate. Each of its headings counts as a step. */
-const headingsOf = (sheet: string): readonly string[] =>
-  [...sheet.replaceAll(/^```[^]*?^```/gm, '').matchAll(/^#{2,3} +(.+)$/gm)].map(([, heading = '']) => heading);
+function headingsOf(sheet: string): readonly string[] {
+  const shown = sheet.replaceAll(/^(```|~~~)[^]*?^\1|<!--[^]*?-->/gm, '');
+  return [...shown.matchAll(/^#{1,3} +(\S.*)$/gm)].map(([, heading = '']) => heading);
+}
 
-function ownPart({ title, session: { demo, sheet } }: OwnMaterial): Part {
+function ownPart({ title, session: { demo, sheet, inputs } }: OwnMaterial): Part {
+  // The marks are saved in the order in which they were edited.
   const steps: readonly PrintedStep[] = demo?.marks.length
-    ? demo.marks.filter(({ joined }) => !joined)
+    ? chaptersOf(inputs, demo.marks).map((chapter) => ({ ...chapter.mark, name: chapter.mark.name ?? titleText(chapter.title) }))
     : headingsOf(sheet?.text ?? '').map((name) => ({ name }));
   return { title, minutes: minutesOf(steps.length, steps.filter(({ question }) => question).length), steps, summary: demo?.summary?.text };
 }

@@ -5,9 +5,10 @@ import '../../../kit/texts/demos.ts';
 import i18next from 'i18next';
 import { loadExplainer } from '#app/explainers/load.ts';
 import { LECTURE_FRAGMENT, LECTURE_PARAMETER, type Lecture, type LectureEntry, READY_LECTURE_IDS } from '#app/lectures/lecture.ts';
-import { readLecture, writeLecture } from '#app/lectures/link.ts';
+import { ENTRIES_MAX, entryCountOf, picturesOfLecture, readLecture, writeLecture } from '#app/lectures/link.ts';
 import { isAboutTime } from '#app/scenes/lanes/about-time.ts';
 import { editClusterAddress } from '#app/state/address.ts';
+import { carryPictures } from '#app/state/carried-pictures.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { type OpenOutcome, importCluster, openSavedCluster } from '#app/state/clusters/open.ts';
 import { type DemoState, setHands, useDemo } from '#app/state/demo.ts';
@@ -184,7 +185,10 @@ async function begin(lecture: Lecture, isReloaded: boolean): Promise<OpenOutcome
 export async function startLecture(lecture: Lecture): Promise<void> {
   showDemoDialog(undefined);
   setPreference('presenter', true);
-  if ((await begin(lecture, false)) === 'opened') editClusterAddress((address) => writeLecture(address, lecture));
+  if ((await begin(lecture, false)) !== 'opened') return;
+
+  editClusterAddress((address) => writeLecture(address, lecture));
+  carryPictures(picturesOfLecture(lecture));
 }
 
 /** Opens the lecture of the page's address. After a reload it goes on where it was. */
@@ -198,5 +202,10 @@ export async function openAddressedLecture(address: URL): Promise<OpenOutcome> {
 
   if (!address.searchParams.has('presenter')) setPreference('presenter', true);
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  return begin(lecture, navigation?.type !== 'navigate');
+  const outcome = await begin(lecture, navigation?.type !== 'navigate');
+
+  const total = entryCountOf(address);
+  if (outcome === 'opened' && total > ENTRIES_MAX)
+    notifyUntilRead({ kind: 'problem', text: i18next.t('lecture.link.tooMany', { ns: 'demos', total, limit: ENTRIES_MAX }) });
+  return outcome;
 }

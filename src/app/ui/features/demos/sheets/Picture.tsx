@@ -1,5 +1,5 @@
 // A picture of the open sheet. Only what came with the sheet is shown, and nothing is fetched. In an `img`, an SVG runs and loads nothing.
-import type { CSSProperties } from 'react';
+import { type CSSProperties, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type SlidePicture, isRemote } from '#app/sheets/slides/picture-marks.ts';
 import '#app/sheets/texts.ts';
@@ -12,11 +12,20 @@ const SHOWN_PATH_MAX = 80;
 export function Picture({ source, description, width, height }: SlidePicture): React.JSX.Element {
   const { t } = useTranslation('sheets');
   const picture = useSheet(({ saved }) => saved?.pictures?.find((each) => each.source === source));
+  const [ratio, setRatio] = useState<number>();
   const data = isPictureData(source) ? source : picture?.data;
 
   if (data !== undefined) {
-    const size = { '--picture-width': width, '--picture-height': height } as CSSProperties;
-    return <img src={data} alt={description} style={size} data-testid="sheet-picture" />;
+    const size = { '--picture-width': width, '--picture-height': height, '--picture-ratio': ratio } as CSSProperties;
+    return (
+      <img
+        src={data}
+        alt={description}
+        style={size}
+        data-testid="sheet-picture"
+        onLoad={({ currentTarget }) => setRatio(currentTarget.naturalWidth / currentTarget.naturalHeight || undefined)}
+      />
+    );
   }
 
   const problem = isRemote(source) ? 'remote' : (picture?.problem ?? 'missing');

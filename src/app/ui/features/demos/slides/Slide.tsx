@@ -73,7 +73,9 @@ export function Slide({ page, number = 1, count = 1, coversPage = false, childre
         {pictures.length > 0 && (
           <div className={styles['pictures']} data-count={pictures.length}>
             {pictures.map((picture, index) => (
-              <Picture key={index} {...picture} />
+              <div key={`${index} ${picture.source}`}>
+                <Picture {...picture} />
+              </div>
             ))}
           </div>
         )}
