@@ -1,11 +1,13 @@
 import { expect, test } from 'vitest';
 import { CORE_PATH } from './content/course.ts';
+import { standingsOnPath } from './former-path.ts';
 import {
   ALL_STEPS,
   CORE_STEPS,
   type PathStep,
   findStep,
   idOfStep,
+  isCoreDone,
   lessonOfTopic,
   lessonsAfter,
   nextStep,
@@ -25,17 +27,17 @@ test('a new student goes through each core topic as read, practise and check, an
   const taken: PathStep[] = [];
   for (let next = stepToResume(undefined, progressOf()); next; next = nextStep(next, progressOf(...taken))) taken.push(next);
 
-  expect(taken.slice(0, 4).map(nameOf)).toEqual(['read what-is-kubernetes', 'practise first-pod', 'check what-is-kubernetes', 'read pod']);
+  expect(taken.slice(0, 4).map(nameOf)).toEqual(['read what-is-kubernetes', 'practise site-start', 'check what-is-kubernetes', 'read pod']);
   expect(taken).toEqual(CORE_STEPS);
   expect(taken.filter(({ kind }) => kind === 'practise').map(idOfStep)).toEqual(CORE_PATH);
 });
 
 test('a student who opened the lesson first joins the path at its check', () => {
-  expect(nameOf(nextStep(step('practise first-pod'), progressOf(step('practise first-pod'))))).toBe('check what-is-kubernetes');
+  expect(nameOf(nextStep(step('practise site-start'), progressOf(step('practise site-start'))))).toBe('check what-is-kubernetes');
 });
 
 test('a step that is done is passed over', () => {
-  expect(nameOf(nextStep(step('read what-is-kubernetes'), progressOf(step('practise first-pod'))))).toBe('check what-is-kubernetes');
+  expect(nameOf(nextStep(step('read what-is-kubernetes'), progressOf(step('practise site-start'))))).toBe('check what-is-kubernetes');
 });
 
 test('the steps that were skipped come after the last topic', () => {
@@ -46,7 +48,7 @@ test('the steps that were skipped come after the last topic', () => {
 
 test('off the core path, and after it, the next step follows the whole course', () => {
   expect(nameOf(nextStep(step('read taints'), progressOf()))).toBe('practise keep-a-node-free');
-  expect(nameOf(nextStep(step('read containers'), progressOf(...CORE_STEPS)))).toBe('practise running-containers');
+  expect(nameOf(nextStep(step('read containers'), progressOf(...CORE_STEPS)))).toBe('practise containers-and-vms');
 });
 
 test('a topic without lessons goes from its explainer to its check', () => {
@@ -58,7 +60,7 @@ test('a returning student goes on with the unfinished step, or with the one afte
   const last = step('practise secrets');
   expect(stepToResume(last, progressOf())).toBe(last);
   expect(nameOf(stepToResume(last, progressOf(last)))).toBe('check configuration');
-  expect(nameOf(stepToResume(CORE_STEPS.at(-1), progressOf(...CORE_STEPS)))).toBe('practise pods-and-templates');
+  expect(nameOf(stepToResume(CORE_STEPS.at(-1), progressOf(...CORE_STEPS)))).toBe('practise first-pod');
   expect(stepToResume(last, progressOf(...ALL_STEPS))).toBeUndefined();
 });
 
@@ -67,8 +69,7 @@ test('skipping to the next lesson follows the core path, and stops at its end', 
 });
 
 test('a lesson that the core path leaves out is offered beside it', () => {
-  expect(lessonsAfter('first-pod')).toEqual({ nextId: 'site-pod' });
-  expect(lessonsAfter('containers-and-vms')).toEqual({ nextId: 'build-push-run', deeperId: 'running-containers' });
+  expect(lessonsAfter('site-container')).toEqual({ nextId: 'site-image', deeperId: 'containers-and-vms' });
 });
 
 test('off the core path, the next lesson follows the course', () => {
@@ -84,8 +85,27 @@ test('a topic that was finished with its former lessons stays finished', () => {
   expect(afterPod(...former.slice(0, 2))).toBe('practise site-deployment');
 });
 
+test('a student who finished the core path of release 1.6.0 has finished this one', () => {
+  const released = `first-pod site-pod site-deployment site-service pods-come-back containers-and-vms build-push-run ports-and-selectors
+    room-on-a-node settings from-outside challenge-shop rolling-update no-request-lost data-that-stays detective will-it-survive`.split(
+    /\s+/,
+  );
+  const progress = { ...progressOf(...CORE_STEPS), practise: new Set(released) };
+  const standings = standingsOnPath(new Map(released.map((id) => [id, id === 'no-request-lost' ? 'helped' : 'alone'])));
+
+  expect(isCoreDone(withWaivedSteps(progress, new Set(), new Set()))).toBe(true);
+  expect(CORE_PATH.filter((id) => standings.get(id) !== 'alone').map((id) => [id, standings.get(id)])).toEqual([
+    ['site-release', 'finished'],
+  ]);
+});
+
+test('a lesson that has left the core path leads back to it', () => {
+  expect(nameOf(nextStep(step('practise settings'), progressOf()))).toBe('check configuration');
+  expect(nameOf(nextStep(step('practise settings'), progressOf(...CORE_STEPS)))).toBe('practise secrets');
+});
+
 test('the path leads neither to a skipped topic nor back to a check that was taken and missed', () => {
   const taken = { ...progressOf(), practise: new Set(['check-self-healing']) };
   const progress = withWaivedSteps(taken, new Set(['containers', 'images']), new Set());
-  expect(nameOf(nextStep(step('practise pods-come-back'), progress))).toBe('read labels');
+  expect(nameOf(nextStep(step('practise site-healing'), progress))).toBe('read labels');
 });

@@ -3,6 +3,7 @@
 // The main button, the header and the Learn page all ask that function. Which path a student follows is derived from their progress, and is
 // never stored.
 import { CORE_PATH, CORE_TOPICS, COURSE, LESSON_IDS, checkLessonId } from './content/course.ts';
+import { successorOf, withSuccessors } from './former-path.ts';
 
 /** A topic has the id of its explainer. The lessons that close a chapter belong to no topic. */
 export type PathStep =
@@ -48,29 +49,20 @@ export const stepOfLesson = (id: string): PathStep | undefined => findStep('prac
 const isDone = (step: PathStep, progress: PathProgress): boolean =>
   progress[step.kind].has(idOfStep(step)) || progress.waived?.has(step) === true;
 
-/** The lessons with which these topics were practised up to release 1.5. */
-const FORMER_CORE_LESSONS: Readonly<Partial<Record<string, readonly string[]>>> = {
-  flow: ['first-deployment', 'yaml-and-objects'],
-  services: ['a-name-for-many', 'ports-and-selectors'],
-  labels: ['labels-and-selectors'],
-};
-
 /**
- * Adds the waived steps: those of a skipped topic, a check that has been taken and missed, which Review brings back, and the new lesson of
- * a topic that was finished with its former ones.
+ * Adds the waived steps: those of a skipped topic, and a check that has been taken and missed, which Review brings back. A topic's new
+ * lesson counts as finished if its former ones are.
  */
 export function withWaivedSteps(progress: PathProgress, skipped: ReadonlySet<string>, answered: ReadonlySet<string>): PathProgress {
-  const { practise, check } = progress;
+  const practise = withSuccessors(progress.practise);
 
-  function isWaived(step: PathStep): boolean {
-    const { kind, topic = '' } = step;
+  function isWaived({ kind, topic = '' }: PathStep): boolean {
     if (skipped.has(topic)) return true;
-    if (kind === 'check') return CORE_TOPICS.includes(topic) ? practise.has(checkLessonId(topic)) : answered.has(topic);
+    if (kind !== 'check') return false;
 
-    const former = FORMER_CORE_LESSONS[topic];
-    return isCoreLesson(step) && check.has(topic) && former?.every((id) => practise.has(id)) === true;
+    return CORE_TOPICS.includes(topic) ? practise.has(checkLessonId(topic)) : answered.has(topic);
   }
-  return { ...progress, waived: new Set(ALL_STEPS.filter(isWaived)) };
+  return { ...progress, practise, waived: new Set(ALL_STEPS.filter(isWaived)) };
 }
 
 export const isCoreDone = (progress: PathProgress): boolean => CORE_STEPS.every((step) => isDone(step, progress));
@@ -83,10 +75,13 @@ export function pathAt(step: PathStep, progress: PathProgress): readonly PathSte
 }
 
 /** Returns the first step after this one that is not done. At the end of the path come the steps that were skipped, and then none. */
-export function nextStep(step: PathStep, progress: PathProgress): PathStep | undefined {
+export function nextStep(from: PathStep, progress: PathProgress): PathStep | undefined {
+  // A lesson that has left the core path leads back to it.
+  const successor = from.kind === 'practise' && !isCoreDone(progress) ? findStep('practise', successorOf(from.lesson)) : undefined;
+  const step = successor ?? from;
   const path = pathAt(step, progress);
   const index = path.indexOf(step);
-  return [...path.slice(index + 1), ...path.slice(0, index)].find((each) => !isDone(each, progress));
+  return [...path.slice(index + 1), ...path.slice(0, step === from ? index : index + 1)].find((each) => !isDone(each, progress));
 }
 
 /** Returns the step with which a returning student goes on. After the core path, that is the first one that it has left out. */

@@ -23,7 +23,7 @@ export default {
     due: '{{number}} questions to review',
   },
   corePath:
-    'Take these topics in order. With their {{lessons}} lessons they need about three hours, and your own cluster is kept meanwhile.',
+    'Build one site in {{lessons}} topics, from its first pod to its opening night. That takes about three hours, and your own cluster is kept.',
   coreCount: 'Core path: {{done}} of {{total}} lessons finished',
   finishedCount: '{{done}} of {{total}} lessons finished',
   aloneCount: '{{done}} of {{total}} done on your own',

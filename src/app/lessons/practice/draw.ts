@@ -1,9 +1,9 @@
 // Draws the items of a practice test.
 import { Prng } from '#lib/base/prng.ts';
 import '../content/built-in.ts';
-import { CORE_PATH } from '../content/course.ts';
 import { FAULT_KINDS } from '../drills/plan.ts';
 import { drillId } from '../drills/seed.ts';
+import { isTaughtOnCorePath } from '../former-path.ts';
 import { type AssignmentItem, VARIANT_SEEDS, itemOf, variantOf } from '../homework/assignment.ts';
 import { latestLessonFor } from '../lookup.ts';
 import { EXERCISE_LESSONS, lessonToRepeat } from './pool.ts';
@@ -17,8 +17,7 @@ const PUZZLES = 2;
 
 const POOL = [...Object.keys(EXERCISE_LESSONS), ...FAULT_KINDS.map((_kind, index) => drillId(index + 1))];
 
-const needsOnlyCore = (id: string): boolean =>
-  (EXERCISE_LESSONS[id] ?? [lessonToRepeat(id) ?? '']).every((lesson) => CORE_PATH.includes(lesson));
+const needsOnlyCore = (id: string): boolean => (EXERCISE_LESSONS[id] ?? [lessonToRepeat(id) ?? '']).every(isTaughtOnCorePath);
 
 /** Drills with different faults fill the places that the challenges and puzzles leave. The same seed gives the same test. */
 export function drawItems(scope: Scope, seed: number): readonly AssignmentItem[] {

@@ -1,11 +1,12 @@
 import { expect, test } from 'vitest';
 import { hostDriver } from '#server/host-driver.ts';
 import { builtInLesson } from '../content/built-in.ts';
-import { CORE_PATH, LESSON_IDS } from '../content/course.ts';
+import { LESSON_IDS } from '../content/course.ts';
 import { drillOf } from '../drills/drill.ts';
 import { FAULT_KINDS, planDrill } from '../drills/plan.ts';
 import { seedOf } from '../drills/seed.ts';
 import { type ActionTask, type Lesson, progressAt } from '../lesson.ts';
+import { isTaughtOnCorePath } from '../former-path.ts';
 import { latestLessonFor, lessonFor } from '../lookup.ts';
 import { performAll } from '../run/solve-task.ts';
 import { setUp } from '../run/solve.ts';
@@ -26,7 +27,7 @@ test.each(SCOPES)('a seed decides eight different exercises from the %s', (scope
   expect(new Set(items.flatMap((item) => lessonFor({ ...item, task: 0 }) ?? [])).size).toBe(8);
   expect(drawItems(scope, 1)).toEqual(items);
   expect(drawItems(scope, 2)).not.toEqual(items);
-  expect(items.every(({ id }) => CORE_PATH.includes(lessonToRepeat(id) ?? ''))).toBe(scope === 'core');
+  expect(items.every(({ id }) => isTaughtOnCorePath(lessonToRepeat(id) ?? ''))).toBe(scope === 'core');
 });
 
 test.each(SCOPES)('undoing repairs only some drills of a test from the %s', (scope) => {

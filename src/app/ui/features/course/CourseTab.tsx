@@ -9,7 +9,7 @@ import { storedCards } from '#app/lessons/review/store.ts';
 import { storedStop } from '#app/lessons/stored-place.ts';
 import { useIsReading } from '#app/state/mode.ts';
 import { reportFailure } from '../../actions/files/actions.ts';
-import { type OutlineProgress, isFinished, useOutlineSetting } from '../../kit/outline/context.ts';
+import { type OutlineProgress, isFinished, onCorePath, useOutlineSetting } from '../../kit/outline/context.ts';
 import { CorePath, type Suggestion, Suggestions, WholeCourse } from '../../kit/outline/Course.tsx';
 import { LessonRows } from '../../kit/outline/LessonRows.tsx';
 import { PageOutline } from '../../kit/outline/PageOutline.tsx';
@@ -71,7 +71,8 @@ function LinkedLessons({ outline }: { readonly outline: Outline }): ReactNode {
 
 function Count({ isOfCore, isMain }: { readonly isOfCore: boolean; readonly isMain: boolean }): React.JSX.Element {
   const { t } = useTranslation('learn');
-  const { progress } = useOutlineSetting();
+  const { progress: own } = useOutlineSetting();
+  const progress = isOfCore ? onCorePath(own) : own;
   const ids = isOfCore ? CORE_PATH : LESSON_IDS;
   const count = { done: ids.filter((id) => isFinished(progress, id)).length, total: ids.length };
   return (
@@ -97,7 +98,8 @@ export function CourseTab({ hasCorePath, children }: CourseTabProps): React.Reac
   const refresh = (): void => void loadOutlineProgress().then(setProgress, reportFailure);
   useEffect(refresh, []);
 
-  const isOnCore = hasCorePath && !CORE_PATH.every((id) => isFinished(progress, id));
+  const ofCore = onCorePath(progress);
+  const isOnCore = hasCorePath && !CORE_PATH.every((id) => isFinished(ofCore, id));
   return (
     <PageOutline progress={progress}>
       {(outline) =>

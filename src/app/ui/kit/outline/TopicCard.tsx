@@ -2,7 +2,7 @@ import { type ComponentProps, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { linkParametersOf } from '#app/explainers/examples/example.ts';
 import type { OutlineItem, Topic } from '#app/explainers/outline.ts';
-import { type OutlineProgress, TickContext, isFinished, useOutlineSetting } from './context.ts';
+import { type OutlineProgress, TickContext, isFinished, onCorePath, useOutlineSetting } from './context.ts';
 import { DeeperLessons, LessonRows } from './LessonRows.tsx';
 
 /** `core` lists only the three steps, and `all` also the topic's other material. `present` is a teacher's card. */
@@ -38,9 +38,10 @@ function practiceState(lessons: readonly OutlineItem[], progress: OutlineProgres
 
 const lessonsOf = ({ lessons, borrowed }: Topic): readonly OutlineItem[] => (borrowed ? [borrowed] : lessons);
 
-function Steps({ topic, hasTestId }: { readonly topic: Topic; readonly hasTestId: boolean }): React.JSX.Element {
+function Steps({ topic, isWhole }: { readonly topic: Topic; readonly isWhole: boolean }): React.JSX.Element {
   const { t } = useTranslation('learn');
-  const { links, progress } = useOutlineSetting();
+  const { links, progress: own } = useOutlineSetting();
+  const progress = isWhole ? own : onCorePath(own);
   const { id } = topic;
 
   const lessons = lessonsOf(topic);
@@ -57,7 +58,7 @@ function Steps({ topic, hasTestId }: { readonly topic: Topic; readonly hasTestId
         isMarked
         href={links.explainer(id, 'read')}
         target={links.target}
-        data-testid={hasTestId ? `read-${id}` : undefined}
+        data-testid={isWhole ? `read-${id}` : undefined}
       />
       <Step
         topic={topic}
@@ -152,7 +153,7 @@ export function TopicCard({ topic, look }: { readonly topic: Topic; readonly loo
         tabIndex={-1}
         data-testid={isWhole ? 'explained-item' : undefined}
       />
-      <Steps topic={topic} hasTestId={isWhole} />
+      <Steps topic={topic} isWhole={isWhole} />
       <LessonRows lessons={lessonsOf(topic)} testIdPrefix={borrowed ? 'borrowed' : isWhole ? 'lesson' : 'core'} />
       <DeeperLessons lessons={topic.deeper} />
       {isWhole && <Material topic={topic} />}

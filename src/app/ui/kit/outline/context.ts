@@ -1,6 +1,7 @@
 // The components of this folder draw the course for the page and for the static site. So they use only links and plain class names.
 import { createContext, useContext } from 'react';
 import type { Language } from '#app/i18n/index.ts';
+import { standingsOnPath } from '#app/lessons/former-path.ts';
 import type { PathStep } from '#app/lessons/path.ts';
 import type { CourseProgress } from '#app/lessons/standing.ts';
 
@@ -44,6 +45,10 @@ export function useOutlineSetting(): OutlineSetting {
   if (!setting) throw new Error('the outline is drawn outside its context');
   return setting;
 }
+
+/** Returns the progress as the core path counts it: a topic's former lessons stand for its present one. */
+export const onCorePath = (progress: OutlineProgress | undefined): OutlineProgress | undefined =>
+  progress && { ...progress, standings: standingsOnPath(progress.standings) };
 
 export function isFinished(progress: OutlineProgress | undefined, lessonId: string): boolean {
   const standing = progress?.standings.get(lessonId);

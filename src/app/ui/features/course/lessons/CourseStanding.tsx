@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { storedStandings } from '#app/lessons/attempt-standing.ts';
 import { builtInLesson } from '#app/lessons/content/built-in.ts';
 import { CORE_PATH } from '#app/lessons/content/course.ts';
+import { standingsOnPath, withSuccessors } from '#app/lessons/former-path.ts';
 import { finishedLessons } from '#app/lessons/player.ts';
 import { dueCards } from '#app/lessons/review/due.ts';
 import { explainerIdOf, storedCards } from '#app/lessons/review/store.ts';
@@ -18,10 +19,10 @@ const TITLES_MAX = 2;
 export function CorePlace({ id }: { readonly id: string }): React.JSX.Element {
   const { t } = useTranslation('course');
   // A browser that stores nothing still knows of this lesson.
-  const finished = new Set([...finishedLessons(), id]);
+  const finished = withSuccessors(new Set([...finishedLessons(), id]));
   const place = CORE_PATH.indexOf(id) + 1;
   const done = CORE_PATH.filter((each) => finished.has(each)).length;
-  const standings = storedStandings();
+  const standings = standingsOnPath(storedStandings());
   const stateOf = (each: string): string | undefined => (standings.get(each) === 'alone' ? 'done' : standings.get(each));
 
   return (
