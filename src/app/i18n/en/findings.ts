@@ -94,7 +94,7 @@ export default {
     commandNoOption: 'Put -c into the list, between the shell and the line.',
     commandString: 'Make the program and each argument an item of the list.',
     noClaim: 'Create the claim in the same namespace, or correct claimName.',
-    noClass: 'Name a class that exists, or leave the field out to get the default class.',
+    noClass: 'Create the class, name one that exists, or leave the field out to get the default class.',
     volumeMismatch: 'A volume needs the claim’s class and modes, and at least its size.',
     volumeTaken: 'A volume serves one claim. Create another volume, or remove the claimRef of a Released one.',
     ruleGroup: 'The rule grants nothing on {{resource}} until apiGroups includes {{group}}.',

@@ -84,7 +84,7 @@ export default {
     commandNoOption: '请在列表里 shell 和这行命令之间加上 -c。',
     commandString: '把程序和每个参数分别写成列表的一项。',
     noClaim: '在同一个命名空间里创建它，或者改正 claimName。',
-    noClass: '改用已有的 StorageClass，或者删掉这个字段以使用默认值。',
+    noClass: '创建这个 StorageClass，改用已有的，或者删掉这个字段以使用默认值。',
     volumeMismatch: '卷的 StorageClass 和模式必须与 PVC 相符，容量也不能更小。',
     volumeTaken: '一个卷只能绑定一个 PVC。请再建一个卷，或删掉 Released 卷的 claimRef。',
     ruleGroup: 'apiGroups 包含 {{group}} 之后，这条规则才对 {{resource}} 生效。',

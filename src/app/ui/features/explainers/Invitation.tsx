@@ -63,6 +63,7 @@ function Rings({ invitation: { verb, things }, boxes, corner }: RingsProps): Rea
           data-testid="cluster-invite"
           data-name={thing.name}
           data-verb={verb}
+          data-labelled={index === labelled || undefined}
           onClick={() => accept(thing)}
         >
           <span
