@@ -89,8 +89,9 @@ stops:
     keywords: [kubelet, container runtime, node agent, 节点组件]
     do:
       - fault: { type: componentStart, component: kube-proxy/node-1 }
+      - visitors: { service: web, rate: 2 }
       - fault: { type: kubeletStop, node: node-2 }
-    since: 2
+    since: 3
     until: nodeLost
     play: [kubeletStop, nodeLost]
     view: { name: cluster, layers: [control-plane] }
@@ -105,8 +106,8 @@ stops:
 
   - name: { en: The API server and etcd, zh-CN: API 服务器与 etcd }
     text:
-      en: All parts, and your tool kubectl, cooperate through [the API server](kube-apiserver), which keeps everything in the database [etcd](etcd). With the kubelet back, we send visitors, stop a part, and [ask for a fourth pod](#chapter-output). [The running pods](pods/default/web-*) need no control plane to answer. The API server speaks gRPC to etcd too, and both prove who they are with certificates.
-      zh-CN: 各组件和命令行工具 kubectl 都通过 [API 服务器](kube-apiserver)协作，它把一切都存进数据库 [etcd](etcd)。我们恢复 kubelet，让访客开始访问，然后停掉组件，再[要第四个 Pod](#chapter-output)。[已在运行的 Pod](pods/default/web-*) 不靠控制平面也能响应。API 服务器与 etcd 之间同样使用 gRPC，双方用证书证明身份。
+      en: All parts, and your tool kubectl, cooperate through [the API server](kube-apiserver), which keeps everything in the database [etcd](etcd). With the kubelet back, we stop a part, and [ask for a fourth pod](#chapter-output). [The running pods](pods/default/web-*) need no control plane to answer. The API server speaks gRPC to etcd too, and both prove who they are with certificates.
+      zh-CN: 各组件和命令行工具 kubectl 都通过 [API 服务器](kube-apiserver)协作，它把一切都存进数据库 [etcd](etcd)。我们恢复 kubelet，然后停掉一个组件，再[要第四个 Pod](#chapter-output)。[已在运行的 Pod](pods/default/web-*) 不靠控制平面也能响应。API 服务器与 etcd 之间同样使用 gRPC，双方用证书证明身份。
     aside:
       en: Some tutorials say that the API server hands requests on to the other parts by gRPC. In fact they watch it, over HTTP. gRPC is spoken between it and etcd, and between the kubelet and the runtime.
       zh-CN: 有些教程说，API 服务器通过 gRPC 把请求转发给其他组件。其实是各个组件通过 HTTP 主动监听它。用到 gRPC 的是 API 服务器与 etcd 之间，以及 kubelet 与容器运行时之间。
@@ -134,13 +135,12 @@ stops:
         start: api
     do:
       - fault: { type: kubeletStart, node: node-2 }
-      - visitors: { service: web, rate: 2 }
       - { when: { stopped: controllers }, fault: { type: componentStop, component: kube-controller-manager } }
       - { when: { stopped: scheduler }, fault: { type: componentStop, component: kube-scheduler } }
       - { when: { stopped: etcd }, fault: { type: componentStop, component: etcd } }
       - { when: { stopped: api }, fault: { type: componentStop, component: kube-apiserver } }
       - run: kubectl scale deployment web --replicas=4
-    since: 3
+    since: 2
     play: [componentStop, unreachable, createPods]
     view: *cluster
     output: true
