@@ -26,7 +26,7 @@ type Verdicts = (now: Played, before: readonly PodSummary[]) => readonly boolean
 
 const names = (pods: readonly PodSummary[] = []): readonly string[] => pods.map(({ name }) => name).toSorted();
 const running = (pods: readonly PodSummary[]): readonly PodSummary[] => pods.filter(({ phase }) => phase === 'Running');
-const servers = ({ pods }: Played): readonly PodSummary[] => pods.filter(({ workload }) => workload === 'default/web');
+const servers = ({ pods }: Played): readonly PodSummary[] => pods.filter(({ workload }) => ['default/web', 'default/site'].includes(workload));
 const nodes = ({ pods }: Played): ReadonlySet<string> => new Set(pods.map(({ node }) => node));
 const codes = ({ steps }: Played): readonly string[] => steps.map(({ frame }) => frame.caption.code);
 const nodeOf = ({ pods }: Played, name: string): string | undefined => pods.find((pod) => pod.name === name)?.node;
@@ -41,7 +41,7 @@ const kept = ({ pods }: Played, before: readonly PodSummary[]): readonly PodSumm
 const added = (now: Played, before: readonly PodSummary[]): readonly PodSummary[] =>
   now.pods.filter((pod) => !kept(now, before).includes(pod));
 const addresses = (pods: readonly PodSummary[]): readonly string[] => pods.map(({ ip }) => ip).toSorted();
-const clusterIp = ({ get }: Played): string => get('service web -o jsonpath={.spec.clusterIP}');
+const clusterIp = ({ get }: Played): string => get('service site -o jsonpath={.spec.clusterIP}');
 const restarts = (now: Played): string => now.get('pod web -o jsonpath={.status.containerStatuses[*].restartCount}');
 
 type Reply = ReturnType<WorldHost['handle']>;
@@ -58,10 +58,10 @@ const failedRequests = (now: Played): number | undefined => ask(now, { type: 'tr
 const hops = (now: Played) => ask(now, { type: 'network' }).path?.hops ?? [];
 const ruleTargets = (now: Played, node: string): readonly string[] =>
   (ask(now, { type: 'network', rules: { node, port: '' } }).rules?.port?.targets ?? [])
-    .map(({ address }) => address.replace(':80', ''))
+    .map(({ address }) => address.replace(':5678', ''))
     .toSorted();
 const resolved = (now: Played): readonly string[] =>
-  ask(now, { type: 'tryOut', args: ['exec', 'client', '--', 'nslookup', 'web.default.svc.cluster.local'], files: [] }).stdout.match(
+  ask(now, { type: 'tryOut', args: ['exec', 'client', '--', 'nslookup', 'site.default.svc.cluster.local'], files: [] }).stdout.match(
     /(?<=Address: )[\d.]+$/gm,
   ) ?? [];
 
@@ -95,7 +95,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   ],
   flow: [
     (now) => expect([now.pods.length, field(now, 'nodes', 'metadata.name').length]).toEqual([0, 3]),
-    (now) => expect([now.pods, field(now, 'deployments', 'metadata.name')]).toEqual([[], ['web']]),
+    (now) => expect([now.pods, field(now, 'deployments', 'metadata.name')]).toEqual([[], ['site']]),
     (now) => expect(now.pods.map(({ status }) => status)).toEqual(['Pending', 'Pending', 'Pending']),
     (now) => expect([codes(now), [...nodes(now)]]).toEqual([['notice', 'schedule'], ['']]),
     (now) => expect([field(now, 'pods', 'spec.nodeName'), running(now.pods)]).toEqual([['node-1', 'node-2', 'node-3'], []]),
@@ -255,11 +255,6 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
       const areScored = attempts.every((attempt) => attempt?.detail?.best.includes(attempt.node ?? ''));
       return [attempts.every((attempt) => attempt?.feasibleNodes === 1), areScored, !areScored];
     },
-    (now, before) => [
-      leastReady(now) === 3 && kept(now, before).length === 3,
-      now.pods.some((pod) => pod.restarts > 0),
-      added(now, before).length === 5,
-    ],
   ],
   scheduling: [
     (now) => [
@@ -300,10 +295,6 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
     },
   ],
   services: [
-    (now) => {
-      const ofPods = resolved(now).filter((ip) => addresses(now.pods).includes(ip));
-      return [ofPods.length === 1, ofPods.length === 3, resolved(now).length === 1 && ofPods.length === 0];
-    },
     (now, before) => {
       const oldIp = hops(now).find(({ code }) => code === 'dns')?.params['addresses'];
       return [

@@ -6,29 +6,32 @@ wordings:
   en: [What happens when I run kubectl apply?, How does a Deployment become running containers?, How does the kubelet start a pod?, 'How do a Deployment, a ReplicaSet and a pod differ?']
   zh-CN: [Pod 的创建流程, 执行 kubectl apply 之后发生了什么, kubelet 如何启动 Pod, Deployment、ReplicaSet 和 Pod 是什么关系]
 answer:
-  en: Your request is stored, a machine is chosen, and that machine starts the program. The API server stores your Deployment, and controllers create as many pods as it asks for. The scheduler picks a node for each pod, and that node’s kubelet starts it.
-  zh-CN: 先记下你的要求，再选一台机器，最后由那台机器启动程序。API 服务器存下你的 Deployment，控制器按它要求的数量创建 Pod。调度器为每个 Pod 挑选节点，再由那个节点的 kubelet 启动它。
+  en: Your request is stored, a machine is chosen, and that machine starts the program. Each part does one job, and talks only to the API server.
+  zh-CN: 先记下你的要求，再选一台机器，最后由那台机器启动程序。每个组件只做一件事，而且只和 API 服务器打交道。
 
 files:
-  - name: three-servers.yaml
+  - name: site.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: web
+        name: site
       spec:
         replicas: 3
         selector:
           matchLabels:
-            app: web
+            app: site
         template:
           metadata:
             labels:
-              app: web
+              app: site
           spec:
             containers:
-              - name: web
-                image: nginx:1.27
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
                 resources:
                   requests:
                     cpu: 100m
@@ -39,8 +42,8 @@ stops:
       en: An empty cluster
       zh-CN: 一个空集群
     note:
-      en: 'Point out the two halves of the view. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three web servers and follow that request through every component.'
-      zh-CN: 先指出视图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求运行三个 Web 服务器，看这个请求如何经过每个组件。
+      en: 'Point out the two halves of the view. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three copies of a site and follow that request through every component.'
+      zh-CN: 先指出视图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求把一个网站运行三份，看这个请求如何经过每个组件。
     deeper: true
     play: all
     view: { name: flow }
@@ -56,8 +59,8 @@ stops:
       en: Store the desired state
       zh-CN: 保存期望状态
     text:
-      en: A pod on its own stays gone when it is deleted. So we send a Deployment, which asks for three copies of a pod. Such copies are called **replicas**. [kubectl](kubectl) sends the file to the **API server**, which [takes every request to the cluster](kube-apiserver). It checks the Deployment, and stores it in [its database](etcd) as the **desired state**. Nothing runs yet.
-      zh-CN: 单独的 Pod 删掉就没有了。所以这次我们提交一个 Deployment，要求把同一个 Pod 运行三份，每一份叫一个**副本**。[kubectl](kubectl) 把文件发给 **API 服务器**，[发给集群的请求都由它接收](kube-apiserver)。它检查过这个 Deployment，就把它存进[数据库](etcd)，作为**期望状态**。此时还没有任何东西在运行。
+      en: Your site should come back by itself. So [you](kubectl) send a Deployment, which asks for three copies, or **replicas**. What you ask for is the **desired state**.
+      zh-CN: 网站应该能自己恢复。所以这次[你](kubectl)提交一个 Deployment，要求运行三份，也就是三个**副本**。你提出的要求叫**期望状态**。
     aside:
       en: There are three checks. The API server **authenticates** you (who are you?), **authorizes** you (may you do this?) and **admits** the request (is it acceptable?). The database is **etcd**, and each record in it is an **object**.
       zh-CN: 检查共有三关：**认证**（你是谁）、**鉴权**（有没有权限）和**准入**（请求是否合规）。这个数据库叫 **etcd**，其中的每条记录称为一个**对象**。
@@ -66,13 +69,13 @@ stops:
       zh-CN: 清单只描述想要什么，不描述怎么做：同一个 Pod 要三个副本。kubectl 把它发给 API 服务器，后者检查之后把它存为期望状态。apply 做的事到此为止：Deployment 已经存在，但还没有任何 Pod。
     poll:
       question:
-        en: We send a Deployment that asks for three pods. What is stored first?
-        zh-CN: 提交一个要求三个 Pod 的 Deployment，最先存下来的是什么？
+        en: A Deployment asks for three pods. What is stored first?
+        zh-CN: Deployment 要三个 Pod，最先存下来的是什么？
       options:
-        - en: Three pods
-          zh-CN: 三个 Pod
-        - en: The Deployment and its pods
-          zh-CN: Deployment 和它的 Pod
+        - en: Only the three pods
+          zh-CN: 只有那三个 Pod
+        - en: Both at once
+          zh-CN: 两者同时存下
         - en: Only the Deployment
           zh-CN: 只有 Deployment
       right: 2
@@ -82,7 +85,7 @@ stops:
         - en: The API server stores only the object that we sent. Another part of the cluster creates the pods afterwards.
           zh-CN: API 服务器只存下我们提交的对象，Pod 要由别的组件随后创建。
     do:
-      - apply: three-servers.yaml
+      - apply: site.yaml
     until: store
     unnamed: [kube-apiserver, kube-controller-manager, kube-scheduler, kubelet, cni, csi-node]
     lines: |
@@ -95,15 +98,15 @@ stops:
       en: The API server has stored the Deployment. There is no pod yet.
       zh-CN: API 服务器已存下 Deployment，此时还没有任何 Pod。
     goal:
-      - objects: { kind: deployment, name: web }
+      - objects: { kind: deployment, name: site }
       - objects: { kind: pods, count: 0 }
 
   - name:
       en: Controllers create the pods
       zh-CN: 控制器创建 Pod
     text:
-      en: 'A **controller** is [a program that compares](kube-controller-manager) what you asked for with what exists, and makes up the difference. One controller sees the new Deployment, and creates a **ReplicaSet** for it. [The ReplicaSet](#stored-ReplicaSet-*) has one job: to keep the right number of pods. Three are wanted and none exists, so its controller creates [three pods](#stored-Pod-*). So far they are only records.'
-      zh-CN: '**控制器**是[负责对比的程序](kube-controller-manager)：拿你的要求和实际情况比一比，差多少就补多少。一个控制器看到新的 Deployment，为它创建了 **ReplicaSet**。[ReplicaSet](#stored-ReplicaSet-*) 只管一件事：保持 Pod 的数量。现在要三个，却一个也没有，于是它的控制器创建了[三个 Pod](#stored-Pod-*)。眼下它们还只是几条记录。'
+      en: A **controller** [compares](kube-controller-manager) the desired state with what exists. One makes a **ReplicaSet** for your Deployment. [Its job](#stored-ReplicaSet-*) is to keep the number of pods right.
+      zh-CN: '**控制器**负责[对比](kube-controller-manager)期望状态和实际情况。其中一个为你的 Deployment 创建 **ReplicaSet**，[它的职责](#stored-ReplicaSet-*)是保持 Pod 的数量。'
     aside:
       en: Controllers do not ask again and again. They **watch** the API server, which tells them of each change. The built-in controllers run together in one program, the **controller manager**.
       zh-CN: 控制器并不反复询问，而是**监视** API 服务器，一有变化就会收到通知。内置的控制器同在一个程序里运行，叫**控制器管理器**。
@@ -115,8 +118,8 @@ stops:
     play: all
     subject: [ etcd ]
     says:
-      en: Controllers have added a ReplicaSet and three pods, which so far are only records.
-      zh-CN: 控制器创建了一个 ReplicaSet 和三个 Pod，它们目前还只是记录。
+      en: Controllers have added a ReplicaSet and three pods, so far only as records.
+      zh-CN: 控制器创建了一个 ReplicaSet 和三个 Pod，眼下都还只是记录。
     goal:
       objects: { kind: pods, count: 3, where: { status.phase: Pending } }
 
@@ -124,25 +127,25 @@ stops:
       en: The scheduler’s turn
       zh-CN: 轮到调度器
     text:
-      en: A new pod has no node yet. Until it runs, its status is **Pending**. The **scheduler** [picks a node](kube-scheduler) for one pod at a time. It leaves out [the nodes](nodes//*) that have no room, and gives the others a score. A node that already has one of these pods scores lower, so the pods spread out.
-      zh-CN: 新 Pod 还没有节点。在运行起来之前，它的状态是 **Pending**（等待中）。**调度器**逐个[为 Pod 挑选节点](kube-scheduler)：先排除放不下的[节点](nodes//*)，再给剩下的打分。已经分到同类 Pod 的节点得分较低，所以三个 Pod 会分散开。
+      en: The pods have no node yet. [The scheduler](kube-scheduler) compares [the nodes](nodes//*), for one pod at a time.
+      zh-CN: 这些 Pod 还没有节点。[调度器](kube-scheduler)逐个为它们比较[各个节点](nodes//*)。
     aside:
-      en: The two steps are called **filtering** and **scoring**.
-      zh-CN: 这两步分别叫**过滤**（预选）和**打分**（优选）。
+      en: The scheduler first leaves out the nodes without room, which is **filtering**. Then comes **scoring**.
+      zh-CN: 调度器先排除放不下的节点，这叫**过滤**（预选）；再给剩下的**打分**（优选）。
     note:
       en: The scheduler watches for pods without a node. It filters out nodes that cannot hold the pod, and scores the rest.
       zh-CN: 调度器关注还没有节点的 Pod：先过滤掉放不下的节点，再给剩下的打分。
     poll:
       question:
-        en: The three pods have no node yet. How will Kubernetes pick one for each?
-        zh-CN: 三个 Pod 还没有节点。Kubernetes 会怎样替它们挑选？
+        en: How does Kubernetes pick a node for each pod?
+        zh-CN: Kubernetes 怎样为每个 Pod 挑选节点？
       options:
-        - en: It takes the first that fits
-          zh-CN: 选第一个放得下的节点
-        - en: It scores the nodes
-          zh-CN: 给各个节点打分
-        - en: The nodes take turns
-          zh-CN: 各个节点轮流接收
+        - en: The first that fits
+          zh-CN: 选第一个放得下的
+        - en: The highest score
+          zh-CN: 选得分最高的
+        - en: Each node in turn
+          zh-CN: 各个节点轮流来
       right: 1
       whyNot:
         - en: The first node that fits may not be the best, so the scheduler compares the nodes that fit.
@@ -154,8 +157,8 @@ stops:
     play: all
     subject: [kube-scheduler, score]
     says:
-      en: It scores the nodes for each pod. The node that got the first pod scores lower for the second.
-      zh-CN: 每调度一个 Pod，都要给节点打分。分到第一个 Pod 的节点，轮到第二个时得分就低了。
+      en: A node that has got one pod scores lower, so the pods spread out.
+      zh-CN: 已经分到一个 Pod 的节点得分较低，于是 Pod 分散开了。
     goal:
       objects: { kind: pods, count: 3, where: { status.phase: Pending } }
 
@@ -205,8 +208,8 @@ stops:
       en: Start the container
       zh-CN: 启动容器
     text:
-      en: Each node has a **kubelet**, which starts the pods that the scheduler gave to that node. Here is one node from the inside. The pod gets its IP address, the image is downloaded, and [the container](#sandbox-container) starts. The kubelet then tells [the API server](kube-apiserver) that the pod is Running. That report is what `kubectl get pods` shows you.
-      zh-CN: 每个节点上都有一个 **kubelet**，负责启动调度器分给本节点的 Pod。这是其中一个节点的内部：Pod 得到 IP 地址，镜像下载完毕，[容器](#sandbox-container)启动。随后 kubelet 告诉 [API 服务器](kube-apiserver)，Pod 已是 Running（运行中）。你用 `kubectl get pods` 看到的就是这份报告。
+      en: 'Now look inside one node. Its kubelet has learned of its pod from [the API server](kube-apiserver), and has made a **sandbox**: the pod’s shell, with its IP address. [The container](#sandbox-container) still lacks its image.'
+      zh-CN: 再看一个节点的内部。它的 kubelet 从 [API 服务器](kube-apiserver)得知来了 Pod，已经建好**沙箱**，也就是带着 IP 地址的 Pod 外壳。[容器](#sandbox-container)还缺镜像。
     aside:
       en: The kubelet leaves this work to the container runtime, which pulls the image and starts the container in the pod’s sandbox.
       zh-CN: 这些活 kubelet 是交给容器运行时去做的：由它拉取镜像，并在 Pod 的沙箱里启动容器。
@@ -218,8 +221,8 @@ stops:
     play: all
     subject: [container]
     says:
-      en: The image is downloaded, and the kubelet has started the container.
-      zh-CN: 镜像已下载，kubelet 启动了容器。
+      en: The kubelet has pulled the image, started the container, and reported that.
+      zh-CN: kubelet 拉取了镜像，启动了容器，并上报了结果。
     goal:
       objects: { kind: pods, count: 3, where: { status.phase: Running } }
 
@@ -231,7 +234,7 @@ stops:
       zh-CN: 其他节点也做了同样的事，每个 kubelet 都已上报状态。
     deeper: true
     play: all
-    subject: [pods/default/web-*]
+    subject: [pods/default/site-*]
     says:
       en: All three pods are running, one on each node.
       zh-CN: 三个 Pod 都在运行，每个节点一个。
@@ -244,31 +247,14 @@ stops:
       en: Change one number
       zh-CN: 只改一个数字
     text:
-      en: 'Add two replicas. You change one number, and the same steps run again: a controller creates [two more pods](newPods), the scheduler picks their nodes, and the kubelets start them. A deleted pod is replaced in the same way. Each part does only its own job. Stop one of them, and see how far the new pods get.'
-      zh-CN: 再加两个副本。你只改了一个数字，同样的步骤就会再走一遍：控制器创建[两个新 Pod](newPods)，调度器挑选节点，kubelet 启动它们。Pod 被删除后，也是这样补上的。每个组件只做自己的那件事。停掉其中一个，看看新 Pod 能走到哪一步。
+      en: Ask for [two more](newPods) replicas. Then stop one part, and see how far they get.
+      zh-CN: 再要[两个](newPods)副本。然后停掉一个组件，看看它们能走到哪一步。
     label: { en: All running, zh-CN: 全部正常 }
     note:
       en: 'Scaling changes one field, and the same chain runs again. Let the class name each component before it lights up. The controller acts only on the difference: it creates two pods and leaves the other three alone.'
       zh-CN: 扩容只修改一个字段，同一条链路会再走一遍。可以让学生在每个组件亮起之前说出它的名字。控制器只处理差额：新建两个 Pod，原来的三个保持不动。
-    poll:
-      question:
-        en: We ask for five replicas. What happens to the three running pods?
-        zh-CN: 把副本数改成五，正在运行的三个 Pod 会怎样？
-      options:
-        - en: They keep running
-          zh-CN: 继续运行
-        - en: They are restarted
-          zh-CN: 原地重启
-        - en: Five new pods replace them
-          zh-CN: 被五个新 Pod 取代
-      right: 0
-      whyNot:
-        - en: Only the number of pods has changed. The running pods are the same as before, so they need no restart.
-          zh-CN: 变的只是 Pod 的数量。运行中的 Pod 本身没有变化，不需要重启。
-        - en: The three running pods count towards the five, so only two are missing.
-          zh-CN: 运行中的三个 Pod 也算在五个之内，所以只缺两个。
     do:
-      - run: kubectl scale deployment web --replicas=5
+      - run: kubectl scale deployment site --replicas=5
     unnamed: [kube-apiserver]
     play: all
     subject: [ newPods, kube-controller-manager, kube-scheduler, kubelet/node-2, kubelet/node-3 ]
@@ -281,7 +267,7 @@ stops:
       - label: { en: No scheduler, zh-CN: 停掉调度器 }
         do:
           - fault: { type: componentStop, component: kube-scheduler }
-          - run: kubectl scale deployment web --replicas=5
+          - run: kubectl scale deployment site --replicas=5
         subject: [kube-scheduler]
         says:
           en: The two pods exist, but they stay Pending without a node.
@@ -291,13 +277,13 @@ stops:
       - label: { en: No controllers, zh-CN: 停掉控制器 }
         do:
           - fault: { type: componentStop, component: kube-controller-manager }
-          - run: kubectl scale deployment web --replicas=5
+          - run: kubectl scale deployment site --replicas=5
         subject: [etcd]
         says:
           en: The Deployment asks for five, but nobody creates the two pods.
           zh-CN: Deployment 已经要求五个，却没有谁去创建那两个 Pod。
         goal:
-          - objects: { kind: deployment, name: web, where: { spec.replicas: 5 } }
+          - objects: { kind: deployment, name: site, where: { spec.replicas: 5 } }
           - objects: { kind: pods, count: 3 }
 
   - name:
@@ -309,7 +295,7 @@ stops:
     deeper: true
     play: all
     view: { name: apps }
-    subject: [ deployments.apps/default/web ]
+    subject: [ deployments.apps/default/site ]
     says:
       en: We wrote one Deployment. It owns a ReplicaSet, which owns five pods.
       zh-CN: 我们只写了一个 Deployment。它拥有一个 ReplicaSet，ReplicaSet 拥有五个 Pod。

@@ -5,28 +5,31 @@ wordings:
   en: [How does a pod differ from a container?, How do containers in one pod communicate?, What is an init container?, What is a sidecar container?, Why would a pod have several containers?, What is the smallest unit in Kubernetes?, How do I run a task before my container starts?, How do containers in a pod share files?]
   zh-CN: [Pod 和容器的区别, 同一个 Pod 里的容器如何通信, Init 容器有什么用, 什么是边车容器, Pod 内的容器共享哪些资源, Kubernetes 的最小调度单位, 如何在容器启动前执行初始化任务, 一个 Pod 里为什么要放多个容器]
 answer:
-  en: 'It is a small group of programs, often just one, that always run together on one machine. Pods exist because some containers must work side by side: they share one IP address, and can share files. Kubernetes places, copies and deletes whole pods, never single containers.'
-  zh-CN: 它是总在同一台机器上一起运行的一小组程序，往往只有一个。之所以要有 Pod，是因为有些容器必须紧挨着工作：它们共用一个 IP 地址，还可以共用文件。Kubernetes 部署、复制和删除的都是整个 Pod，而不是单个容器。
+  en: It is one or more programs that always run together on one machine. They share one IP address, and can share files.
+  zh-CN: 它是总在同一台机器上一起运行的一个或几个程序。它们共用一个 IP 地址，还可以共用文件。
 
 cluster: { nodes: 1 }
 files:
-  - name: shop.yaml
+  - name: site.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: shop
+        name: site
       spec:
         terminationGracePeriodSeconds: 1
         containers:
           - name: web
             image: nginx:1.27
-            volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]
+            volumeMounts: [{name: page, mountPath: /usr/share/nginx/html}]
           - name: helper
             image: busybox:1.36
-            command: [sh, -c, 'echo Welcome > /site/index.html; exec sleep infinity']
-            volumeMounts: [{name: site, mountPath: /site}]
-        volumes: [{name: site, emptyDir: {}}]
+            command: [sh, -c, 'echo "$WORDS" > /page/index.html; exec sleep infinity']
+            env:
+              - name: WORDS
+                value: Hello from my site
+            volumeMounts: [{name: page, mountPath: /page}]
+        volumes: [{name: page, emptyDir: {}}]
   - name: cafe.yaml
     text: |
       apiVersion: v1
@@ -39,12 +42,12 @@ files:
           - name: prepare
             image: busybox:1.36
             command: [sh, -c, 'sleep $KNOB(takes); $KNOB(fails.end)']
-            volumeMounts: [{name: site, mountPath: /site}]
+            volumeMounts: [{name: page, mountPath: /page}]
         containers:
           - name: web
             image: nginx:1.27
-            volumeMounts: [{name: site, mountPath: /usr/share/nginx/html}]
-        volumes: [{name: site, emptyDir: {}}]
+            volumeMounts: [{name: page, mountPath: /usr/share/nginx/html}]
+        volumes: [{name: page, emptyDir: {}}]
   - name: news.yaml
     text: |
       apiVersion: v1
@@ -68,36 +71,36 @@ thumbnail: 2
 stops:
   - name: { en: Containers that belong together, zh-CN: 分不开的容器 }
     text:
-      en: Why does Kubernetes run pods, and not just containers? Because some containers must stay together. Here [a helper](#sandbox-container:name=helper) writes a page, and [a web server](#sandbox-container:name=web) shows it to visitors. On different nodes, they could not work together. So both go into one **pod**, [shop](#pod-shop). Its containers always run on the same node, and are created and deleted together. A program that needs no helper gets a pod to itself, and most do.
-      zh-CN: Kubernetes 为什么不直接运行容器，而要多一层 Pod？因为有些容器必须待在一起。这里，[辅助容器](#sandbox-container:name=helper)负责写网页，[Web 服务器](#sandbox-container:name=web)把它展示给访客。要是分到不同的节点上，它们就没法配合。所以两者放进同一个 **Pod**，也就是 [shop](#pod-shop)。Pod 里的容器总在同一个节点上，一起创建，一起删除。多数程序不需要帮手，就独自占一个 Pod。
+      en: Suppose that your site needs [a helper](#sandbox-container:name=helper), which writes the page for [its web server](#sandbox-container:name=web). On different nodes, they could not work together. So both go into [one pod](#pod-site).
+      zh-CN: 假设你的网站需要[一个帮手](#sandbox-container:name=helper)，替 [Web 服务器](#sandbox-container:name=web)写好网页。要是分到不同的节点上，它们就没法配合，所以要放进[同一个 Pod](#pod-site)。
     do:
-      - apply: shop.yaml
+      - apply: site.yaml
     play: [startMany]
     view: &pod { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     cause: none
     subject: [container]
     says:
-      en: One pod holds two containers, each with its own image, on one node.
-      zh-CN: 一个 Pod 里有两个容器，镜像各不相同，运行在同一个节点上。
+      en: One pod holds two containers, so both run on the same node.
+      zh-CN: 两个容器同在一个 Pod 里，也就同在一个节点上。
     goal:
-      output: { of: kubectl get pod shop, contains: 2/2 }
+      output: { of: kubectl get pod site, contains: 2/2 }
 
   - name: { en: Who is localhost?, zh-CN: localhost 是谁 }
     text:
-      en: A pod has one [address](#sandbox-address) on the network, its **IP address**, and all its containers share it. Each program there listens on its own number, a **port**. The web server has port 80. The name **localhost** means “my own address”, so the containers of a pod can use it to call each other. Send a request from `helper` to `localhost`, and [the web server](pods/default/shop) answers.
-      zh-CN: 每个 Pod 在网络上有一个[地址](#sandbox-address)，即 **IP 地址**，由其中所有容器共用。每个程序在这个地址上各守一个编号，叫作**端口**，Web 服务器用的是 80 端口。**localhost** 这个名字表示“我自己的地址”，所以同一个 Pod 里的容器可以用它互相访问。从 `helper` 向 `localhost` 发一个请求，[Web 服务器](pods/default/shop)就会应答。
+      en: A pod has an [address](#sandbox-address) on the network, its **IP address**. **localhost** means “my own address”. Let `helper` call it.
+      zh-CN: Pod 在网络上有自己的[地址](#sandbox-address)，即 **IP 地址**。**localhost** 的意思是“我自己的地址”。让 `helper` 访问它试试。
     aside:
       en: The address belongs to the pod’s shared environment, its **sandbox**, which holds one Linux network namespace for all the containers. That is also why two containers of a pod cannot listen on the same port.
       zh-CN: 这个地址属于整个 Pod 共用的环境，即**沙箱**，所有容器共用沙箱里的同一个网络命名空间。也正因为如此，同一个 Pod 里的两个容器不能监听同一个端口。
     keywords: [localhost, Address already in use]
     poll:
       question:
-        en: The container helper calls localhost, which means “my own address”. Who answers?
-        zh-CN: 容器 helper 访问 localhost，也就是“我自己的地址”。谁会应答？
+        en: helper calls localhost, “my own address”. Who answers?
+        zh-CN: helper 访问 localhost（我自己的地址），谁会应答？
       options:
-        - { en: The container web, zh-CN: 容器 web }
-        - { en: The node, zh-CN: 所在的节点 }
-        - { en: 'Nobody, as helper has no server', zh-CN: 没有应答，helper 里没有服务器 }
+        - { en: The container web, zh-CN: 旁边的容器 web }
+        - { en: The node below it, zh-CN: 它所在的节点 }
+        - { en: Nobody at all, zh-CN: 谁也不应答 }
       right: 0
       whyNot:
         - en: A pod has its own network, so localhost means the pod, and not the node that it runs on.
@@ -107,15 +110,15 @@ stops:
     label: { en: From helper, zh-CN: 从 helper 访问 }
     do:
       - &fetch
-        run: kubectl exec shop -c helper -- wget -qO- localhost
+        run: kubectl exec site -c helper -- wget -qO- localhost
     view: *pod
     output: true
     subject: [podAddress]
     says:
-      en: helper reached web on localhost, and got the page, Welcome.
-      zh-CN: helper 通过 localhost 访问到了 web，得到页面 Welcome。
+      en: web answered, because the containers of a pod share one address.
+      zh-CN: 应答的是 web，因为同一个 Pod 里的容器共用一个地址。
     goal:
-      ran: { command: wget, output: { contains: Welcome } }
+      ran: { command: wget, exitCode: 0 }
     choices:
       - label: { en: From another pod, zh-CN: 从别的 Pod 访问 }
         do:
@@ -123,29 +126,29 @@ stops:
           - run: kubectl exec other -- wget -qO- localhost
         subject: [podAddress]
         says:
-          en: The call is refused. Even on the same node, another pod has its own localhost.
-          zh-CN: 连接被拒绝。即使在同一个节点上，别的 Pod 也有自己的 localhost。
+          en: 'The call is refused: another pod has its own localhost.'
+          zh-CN: 连接被拒绝：别的 Pod 有自己的 localhost。
         goal:
           ran: { command: wget, output: { contains: refused } }
 
-  - name: { en: A shared directory, zh-CN: 共用一个目录 }
+  - name: { en: A shared folder, zh-CN: 共用一个文件夹 }
     text:
-      en: 'Each container has its own files, which come from its image. To share some, the pod needs a **volume**: a folder that several of its containers can use. Let `helper` write a new page into [the volume site](#sandbox-volume). `web` reads the same folder, and [serves the new page at once](#chapter-output). This is what a pod is for: one node, one address and shared folders, for containers that work as a team.'
-      zh-CN: 每个容器都有自己的文件，来自各自的镜像。想共用文件，Pod 就需要一个**卷**，也就是几个容器都能使用的文件夹。让 `helper` 往[卷 site](#sandbox-volume) 里写一个新页面。`web` 读的是同一个文件夹，所以[马上就返回了新内容](#chapter-output)。这就是 Pod 的用处：让互相配合的容器同在一个节点、共用一个地址和一些文件夹。
+      en: 'Each container has its own files. To share some, they need a **volume**: [a common folder](#sandbox-volume). Let `helper` write a new page there.'
+      zh-CN: 每个容器都有自己的文件。想共用，就需要一个**卷**，也就是[公用的文件夹](#sandbox-volume)。让 `helper` 往里面写一个新页面。
     aside:
       en: Each container mounts the volume at a path of its choice. This kind of volume, `emptyDir`, is deleted with the pod.
       zh-CN: 每个容器把卷挂载到哪个路径，可以各自决定。这里用的是 `emptyDir` 卷，它会随 Pod 一起删除。
     do:
-      - run: kubectl exec shop -c helper -- sh -c 'echo Sale today > /site/index.html'
+      - run: kubectl exec site -c helper -- sh -c 'echo Sale today > /page/index.html'
       - *fetch
     view: *pod
     cause: none
     output: true
     subject: [podVolume]
-    lines: 'volumeMounts: [{name: site, mountPath: /site}]'
+    lines: 'volumeMounts: [{name: page, mountPath: /page}]'
     says:
-      en: helper wrote a file into the shared volume, and web served it.
-      zh-CN: helper 把文件写进共享的卷，web 随即返回了它。
+      en: helper wrote the page into the volume, and web serves it at once.
+      zh-CN: helper 把页面写进卷里，web 马上就返回了新内容。
     goal:
       ran: { command: wget, output: { contains: Sale today } }
 
@@ -159,10 +162,10 @@ stops:
       - { name: takes, label: { en: prepare takes, zh-CN: prepare 的耗时 }, min: 5, max: 20, step: 5, unit: s, start: 5 }
       - name: fails
         label: { en: prepare fails, zh-CN: 让 prepare 失败 }
-        switch: { off: { end: echo Tea > /site/index.html }, on: { end: exit 1 }, target: container:prepare }
+        switch: { off: { end: echo Tea > /page/index.html }, on: { end: exit 1 }, target: container:prepare }
         start: 'off'
     do:
-      - run: kubectl delete pod shop
+      - run: kubectl delete pod site
       - apply: cafe.yaml
     since: 2
     play: [network, init, start]

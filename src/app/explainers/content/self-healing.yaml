@@ -8,43 +8,43 @@ wordings:
   en: [How does Kubernetes heal itself?, What happens to pods when a node goes down?, Why does a deleted pod come back?, Why is a node NotReady?, How long until the pods of a dead node are replaced?]
   zh-CN: [Kubernetes 的自愈机制, 节点宕机后 Pod 会怎样, 删除的 Pod 为什么又出现了, 节点为什么变成 NotReady, 节点故障后多久驱逐 Pod, 节点宕机后 Pod 为什么很久才漂移]
 answer:
-  en: Kubernetes notices the loss and makes up for it, in seconds for a crashed program and in minutes for a dead machine. The kubelet restarts a crashed container in the same pod, and a ReplicaSet replaces a deleted pod. The pods of a dead node are replaced on other nodes after about six minutes.
-  zh-CN: Kubernetes 会发现损失并补上：程序崩溃只要几秒，机器宕机则要几分钟。容器崩溃，由 kubelet 在原来的 Pod 里重启；Pod 被删，由 ReplicaSet 新建一个补上。节点宕机，上面的 Pod 大约六分钟后会在别的节点上重建。
+  en: Kubernetes notices the loss and makes up for it. A crashed container or a deleted pod takes seconds, and a dead node about six minutes.
+  zh-CN: Kubernetes 会发现损失并补上。容器崩溃或 Pod 被删，几秒就能恢复；节点宕机，则要六分钟左右。
 
 files:
-  - name: three-servers.yaml
+  - name: site.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: web
+        name: site
       spec:
         replicas: 3
         selector:
           matchLabels:
-            app: web
+            app: site
         template:
           metadata:
             labels:
-              app: web
+              app: site
           spec:
             containers:
-              - name: web
-                image: nginx:1.27
-                resources:
-                  requests:
-                    cpu: 100m
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
       ---
       apiVersion: v1
       kind: Service
       metadata:
-        name: web
+        name: site
       spec:
-        selector: {app: web}
-        ports: [{port: 80}]
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
 setup:
-  - apply: three-servers.yaml
-  - visitors: { service: web, rate: 3 }
+  - apply: site.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 5
 stops:
@@ -52,17 +52,17 @@ stops:
       en: Three replicas
       zh-CN: 三个副本
     text:
-      en: 'Your site has survived a deleted pod. What else can it survive? [This Deployment](deployments.apps/default/web) runs three replicas, [one on each node](pods/default/web-*). You will break three things: a container, a pod and a whole node. Each time, see who repairs it, and how long that takes. Repair without anybody’s help is called **self-healing**.'
-      zh-CN: 删掉一个 Pod，你的网站照样运行。它还经得起什么？[这个 Deployment](deployments.apps/default/web) 运行着三个副本，[每个节点各一个](pods/default/web-*)。接下来你要弄坏三样东西：一个容器、一个 Pod 和一整个节点。每次都留意是谁来修、要修多久。不用人插手的修复，叫作**自愈**。
+      en: '[Your site](deployments.apps/default/site) has [three pods](pods/default/site-*), and visitors. You will break a container, a pod and a node. Who repairs each?'
+      zh-CN: '[你的网站](deployments.apps/default/site)有[三个 Pod](pods/default/site-*)，访客不断。接下来你要弄坏一个容器、一个 Pod 和一个节点。它们各由谁来修？'
     note:
       en: We ask for three replicas and get one on each node. Kubernetes keeps comparing that number with reality. We will break three things, each larger than the last, and ask who notices.
       zh-CN: 我们要求三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。
     lines: 'replicas: 3'
-    subject: [pods/default/web-*]
-    view: &named { name: cluster, layers: [names, addresses], without: [lanes] }
+    subject: [pods/default/site-*]
+    view: &named { name: cluster, layers: [names], without: [lanes] }
     says:
-      en: Three replicas are running, one on each node.
-      zh-CN: 三个副本都在运行，每个节点一个。
+      en: Each node runs one replica.
+      zh-CN: 每个节点运行一个副本。
     goal:
       - objects: { kind: pods, count: 1, where: { spec.nodeName: node-1, status.phase: Running } }
       - objects: { kind: pods, count: 1, where: { spec.nodeName: node-2, status.phase: Running } }
@@ -72,22 +72,22 @@ stops:
       en: A container dies
       zh-CN: 容器崩溃
     text:
-      en: Crash a container, such as the one on node-2. The kubelet on that node notices within seconds, and starts it again. These are still [the same three pods](pods/default/web-*), with the same names and addresses. One of them now counts a restart.
-      zh-CN: 让一个容器崩溃，比如 node-2 上的那个。该节点的 kubelet 几秒内就会发现，并重新启动它。[三个 Pod](pods/default/web-*) 还是原来那三个，名字和地址都没变，只是其中一个记了一次重启。
+      en: Crash the container in one of [the pods](pods/default/site-*).
+      zh-CN: 让其中[一个 Pod](pods/default/site-*) 里的容器崩溃。
     note:
       en: The node repairs this alone, without a controller or the scheduler. The pod keeps its name and its IP address. Only its restart count, which kubectl get pods shows, goes up to one.
       zh-CN: 这种故障由节点自己修复，不需要控制器或调度器。Pod 的名字和 IP 都不变。只是重启次数变成了 1，用 kubectl get pods 可以看到。
     poll:
       question:
-        en: What happens when the container in one of the pods crashes?
-        zh-CN: 其中一个 Pod 里的容器崩溃了，会怎样？
+        en: The container in a pod crashes. What happens?
+        zh-CN: Pod 里的容器崩溃了，会怎样？
       options:
-        - en: It restarts in place
+        - en: It restarts in that pod
           zh-CN: 在原来的 Pod 里重启
-        - en: The whole pod is replaced
-          zh-CN: 整个 Pod 被新的 Pod 取代
-        - en: It stays dead
-          zh-CN: 不再启动
+        - en: A new pod replaces it
+          zh-CN: 由一个新的 Pod 取代
+        - en: It stays dead for good
+          zh-CN: 从此不再启动
       right: 0
       whyNot:
         - en: Only the container has died. Its pod still exists, so no new pod is needed.
@@ -95,9 +95,9 @@ stops:
         - en: The kubelet watches the containers on its node, and does not need a command from us to restart one.
           zh-CN: kubelet 一直盯着本节点的容器，不用我们下命令就会重启它。
     do:
-      - fault: { type: containerKill, namespace: default, pod: $POD(web@node-2), container: web }
+      - fault: { type: containerKill, namespace: default, pod: $POD(site@node-2), container: site }
     play: [ containerKill, crash, restart ]
-    subject: [ pods/default/$POD(web@node-2) ]
+    subject: [ pods/default/$POD(site@node-2) ]
     view: *named
     cause: restart
     says:
@@ -110,20 +110,20 @@ stops:
       en: A pod is deleted
       zh-CN: Pod 被删除
     text:
-      en: Delete a whole pod, such as the one on node-2. Now the kubelet has nothing to restart. But the ReplicaSet of [the Deployment](deployments.apps/default/web) counts two pods where three are wanted. It creates [another](newPods) at once, with a new name and a new address.
-      zh-CN: 把一个 Pod 整个删掉，比如 node-2 上的那个。这下 kubelet 没有东西可重启了。不过 [Deployment](deployments.apps/default/web) 的 ReplicaSet 发现应有三个、只剩两个，立刻[新建一个](newPods)，名字和地址都是新的。
+      en: Now delete a whole pod. Its kubelet has nothing left to restart.
+      zh-CN: 再把一个 Pod 整个删掉。这下 kubelet 没有东西可重启了。
     note:
       en: A deleted pod never comes back. The ReplicaSet controller counts two where three are wanted, and creates another. It has a new name and a new IP address, which is why clients use a Service instead of pod addresses.
       zh-CN: 被删除的 Pod 不会回来。ReplicaSet 控制器发现应有三个、实际只有两个，于是新建一个。新 Pod 的名字和 IP 都变了，所以客户端应当访问 Service，而不是 Pod 的地址。
     do:
-      - run: kubectl delete pod $POD(web@node-2)
+      - run: kubectl delete pod $POD(site@node-2)
     play: [ storeTerminate, recreate ]
     subject: [ newPods ]
     view: *named
     cause: create
     says:
-      en: The ReplicaSet was one short, so it got a new pod with a new name.
-      zh-CN: ReplicaSet 少了一个副本，于是补上一个名字不同的新 Pod。
+      en: A controller counted one pod too few, and created a new one.
+      zh-CN: 控制器发现少了一个 Pod，就新建了一个。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
       - objects: { kind: pods, count: 1, where: { spec.nodeName: node-2, 'status.containerStatuses[0].restartCount': 0 } }
@@ -132,8 +132,8 @@ stops:
       en: A node loses power
       zh-CN: 节点断电
     text:
-      en: Pull the plug of a node, such as [node-2](nodes//node-2). A dead machine cannot report its own failure. So every kubelet sends a regular sign of life, a **heartbeat**. When they have stopped for most of a minute, a controller [marks the node](#lanes) as **NotReady**. Its pod is not replaced yet, because the silence might be only a brief network fault.
-      zh-CN: 拔掉一个节点的电源，比如 [node-2](nodes//node-2)。宕机的机器没法自己报告故障，所以每个 kubelet 平时会定期报平安，这叫**心跳**。将近一分钟收不到心跳，控制器就[把节点标为](#lanes) **NotReady**（未就绪）。上面的 Pod 暂时不会被替换，因为也许只是网络抖了一下。
+      en: Pull the plug of [node-2](nodes//node-2). A dead machine cannot report that. Its kubelet only stops sending its sign of life, the **heartbeat**.
+      zh-CN: 拔掉 [node-2](nodes//node-2) 的电源。宕机的机器没法报告故障，只是它的 kubelet 不再定期报平安，也就是没了**心跳**。
     aside:
       en: A heartbeat is sent every ten seconds. Before Kubernetes 1.32, the node controller waited 40 seconds instead of 50.
       zh-CN: 心跳每十秒发送一次。在 Kubernetes 1.32 之前，节点控制器等待的是 40 秒，而不是 50 秒。
@@ -142,15 +142,15 @@ stops:
       zh-CN: 宕机的节点无法报告自己的故障，只是心跳停了。大约 50 秒后，节点控制器把它标为 NotReady。此时还没有替代的 Pod，因为控制平面分不清是机器坏了还是网线断了。
     poll:
       question:
-        en: If node-2 loses power, what happens in the first minute?
-        zh-CN: 如果 node-2 断电，第一分钟内会发生什么？
+        en: node-2 loses power. What happens in the first minute?
+        zh-CN: node-2 断电后，第一分钟内会发生什么？
       options:
         - en: Its pod is replaced
           zh-CN: 它的 Pod 在别处重建
-        - en: It is removed from the cluster
-          zh-CN: 节点被移出集群
-        - en: It is marked NotReady
-          zh-CN: 节点被标为 NotReady
+        - en: It leaves the cluster
+          zh-CN: 它被移出集群
+        - en: It is only marked as lost
+          zh-CN: 它只是被标为失联
       right: 2
       whyNot:
         - en: The silence might be only a brief network fault, so Kubernetes waits several minutes before it replaces the pod.
@@ -166,8 +166,8 @@ stops:
     view: &cluster { name: cluster }
     cause: node
     says:
-      en: Without heartbeats, node-2 is marked NotReady. Its pod is not replaced yet.
-      zh-CN: 心跳中断后，node-2 被标为 NotReady，但它的 Pod 还没有被替换。
+      en: node-2 is marked NotReady, and visitors avoid it. Its pod is not replaced yet.
+      zh-CN: node-2 被标为 NotReady，访客不再去那里，但它的 Pod 还没有被替换。
     goal:
       - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': Unknown } }
       - objects: { kind: pods, count: 3 }
@@ -176,8 +176,8 @@ stops:
       en: The pod on the dead node
       zh-CN: 宕机节点上的 Pod
     text:
-      en: Kubernetes waits five more minutes for [the node](nodes//node-2). Then it gives up the pod there, which is called **eviction**, and the ReplicaSet [creates another](#lanes) on a healthy node. While it waits, the other two replicas take over the visitors. That is why a site should have more than one. What changes if the node returns in time?
-      zh-CN: Kubernetes 会再等[这个节点](nodes//node-2)五分钟。等不到，就放弃上面的 Pod，这叫**驱逐**；ReplicaSet 随即在健康的节点上[另建一个](#lanes)。等待期间，访客全靠另外两个副本接待，所以网站不能只有一个副本。节点如果及时恢复，又会怎样？
+      en: '[The node](nodes//node-2) may have lost only its network, so Kubernetes waits. Giving up its pods is called **eviction**.'
+      zh-CN: '[这个节点](nodes//node-2)也许只是断了网，所以 Kubernetes 会先等一等。放弃它上面的 Pod，叫作**驱逐**。'
     aside:
       en: A lost node gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes.
       zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。
@@ -200,11 +200,11 @@ stops:
         do:
           - fault: { type: nodeStart, node: node-2 }
         play: [ nodeStart, nodeReady ]
-        subject: [ pods/default/$POD(web@node-2) ]
+        subject: [ pods/default/$POD(site@node-2) ]
         cause: run
         says:
-          en: Nothing is evicted. The kubelet starts the container again in the same pod.
-          zh-CN: 没有发生驱逐，kubelet 在原来的 Pod 里重新启动了容器。
+          en: Nothing is evicted, and the same pod runs again.
+          zh-CN: 没有发生驱逐，原来的 Pod 又运行起来了。
         goal:
           - objects: { kind: pods, count: 3, every: true, where: { 'status.conditions[type=Ready].status': 'True' } }
           - objects: { kind: pods, count: 1, where: { spec.nodeName: node-2, 'status.containerStatuses[0].restartCount': 1 } }
@@ -213,8 +213,8 @@ stops:
       en: The node returns
       zh-CN: 节点恢复
     text:
-      en: The evicted pod stayed Terminating, because only its kubelet can confirm that it has stopped. We power [node-2](nodes//node-2) on, and the old pod finally disappears. The node then stays empty. [Three replicas](pods/default/web-*) are running, which is all that we asked for, and a running pod is never moved.
-      zh-CN: 被驱逐的 Pod 一直停在 Terminating，因为只有它的 kubelet 才能确认它已停止。给 [node-2](nodes//node-2) 通电后，旧 Pod 终于消失，节点却空着：[三个副本](pods/default/web-*)都在运行，要求已经满足，而运行中的 Pod 不会被搬动。
+      en: The evicted pod stayed Terminating, because only its kubelet can confirm that it has stopped. We power [node-2](nodes//node-2) on, and the old pod finally disappears. The node then stays empty. [Three replicas](pods/default/site-*) are running, which is all that we asked for, and a running pod is never moved.
+      zh-CN: 被驱逐的 Pod 一直停在 Terminating，因为只有它的 kubelet 才能确认它已停止。给 [node-2](nodes//node-2) 通电后，旧 Pod 终于消失，节点却空着：[三个副本](pods/default/site-*)都在运行，要求已经满足，而运行中的 Pod 不会被搬动。
     deeper: true
     note:
       en: 'The kubelet confirms the deletion, and the old pod disappears. Three replicas are running, so nothing else has to change. To sum up: the kubelet heals containers, the ReplicaSet heals pods, and eviction handles lost nodes.'
@@ -252,8 +252,8 @@ stops:
       en: How long to wait
       zh-CN: 要等多久
     text:
-      en: A pod can set its own **toleration**. A short one heals sooner, but also replaces pods after a brief network fault. We deploy [our servers](deployments.apps/default/web) again, and cut the power.
-      zh-CN: Pod 可以自己设定**容忍**的时长。设得短，恢复得快，但网络稍有中断 Pod 也会被换掉。我们重新部署[这些服务器](deployments.apps/default/web)，再断一次电。
+      en: A pod can set its own **toleration**. A short one heals sooner, but also replaces pods after a brief network fault. We deploy [the site](deployments.apps/default/site) again, and cut the power.
+      zh-CN: Pod 可以自己设定**容忍**的时长。设得短，恢复得快，但网络稍有中断 Pod 也会被换掉。我们重新部署[网站](deployments.apps/default/site)，再断一次电。
     deeper: true
     knobs:
       - { name: tolerates, label: { en: Pods tolerate a lost node for, zh-CN: Pod 容忍节点失联的时长 }, min: 0, max: 300, step: 30, unit: s, start: 120 }
@@ -265,8 +265,8 @@ stops:
           - { value: node-3, target: nodes//node-3 }
         start: node-2
     do:
-      - run: kubectl delete deployment web
-      - apply: three-servers.yaml
+      - run: kubectl delete deployment site
+      - apply: site.yaml
         replace:
           - from: "      containers:\n"
             to: "      tolerations:\n        - key: node.kubernetes.io/unreachable\n          operator: Exists\n          effect: NoExecute\n          tolerationSeconds: $KNOB(tolerates)\n      containers:\n"
@@ -288,7 +288,7 @@ stops:
       - objects: { kind: pods, count: 1, where: { metadata.deletionTimestamp: { exists: true } } }
     measures:
       noticed: { first: nodeNotReady }
-      whole: { last: ready, of: web }
+      whole: { last: ready, of: site }
     results:
       - says:
           en: The loss was noticed after $SEEN(noticed) s, and three pods ran again after $SEEN(whole) s.

@@ -74,7 +74,7 @@ test('two tries with the same sentence differ if only one meets the goal', async
 test('a turn that the starting values meet, or that its solution misses, is reported', async () => {
   const explainer = readExplainer('services');
   const first = explainer.stops[0]!;
-  const turn = { ask: first.name, parts: { endpoints: first.name }, seen: { endpoints: 'web' }, solution: { selector: 'wbe' } };
+  const turn = { ask: first.name, parts: { endpoints: first.name }, seen: { endpoints: 'site' }, solution: { selector: 'wbe' } };
 
   expect(await knobProblems({ ...explainer, stops: [{ ...first, knobSet: { ...first.knobSet!, turn } }] }, 1)).toEqual([
     expect.stringContaining('the starting values do not meet the turn'),
