@@ -113,8 +113,8 @@ stops:
       en: Look up the name
       zh-CN: 解析名字
     text:
-      en: Another pod, [client](pods/default/client), knows only the Service’s name. It asks **DNS**, [the cluster’s phone book](#cluster-dns), for the **cluster IP**: the Service’s address.
-      zh-CN: 另一个 Pod [client](pods/default/client) 只知道 Service 的名字，于是去问 **DNS**，也就是[集群的电话簿](#cluster-dns)，查询 Service 的地址，即**集群 IP**。
+      en: Another pod, [client](pods/default/client), knows only the Service’s name. It asks **DNS**, [the cluster’s phone book](#cluster-dns), for its address, the **cluster IP**.
+      zh-CN: 另一个 Pod [client](pods/default/client) 只知道 Service 的名字。它向 **DNS**，也就是[集群的电话簿](#cluster-dns)，查询对应的地址，即**集群 IP**。
     keywords: [cluster IP]
     note:
       en: 'The answer is the cluster IP on the Service’s card. It is virtual: no pod has it, and no process listens there. DNS does not choose a pod.'
