@@ -65,7 +65,7 @@ function testLesson(lesson: Lesson, index: number): void {
   });
 }
 
-const FIRST_LESSON_IDS: readonly string[] = ['first-pod', 'site-deployment'];
+const FIRST_LESSON_IDS: readonly string[] = ['site-start', 'site-deployment'];
 
 const coreLessons = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
 const otherLessons = LESSONS.filter(({ id }) => !CORE_PATH.includes(id));

@@ -44,7 +44,7 @@ class CausedCluster extends DrawnCluster {
 
     expectSound(cause, this.host['session'].kernel, (room) => this.sceneIn(room, choice));
 
-    const { actor, deed, detail } = causeText(cause, textIn(), [], false);
+    const { actor, deed, detail } = causeText(cause, textIn(), {}, false);
     return [actor, deed, detail].filter(Boolean).join(' | ');
   }
 

@@ -257,7 +257,7 @@ stops:
       - run: kubectl scale deployment site --replicas=5
     unnamed: [kube-apiserver]
     play: all
-    subject: [ newPods, kube-controller-manager, kube-scheduler, kubelet/node-2, kubelet/node-3 ]
+    subject: [ newPods, kube-controller-manager, kube-scheduler ]
     says:
       en: Two pods were added, and the first three kept running.
       zh-CN: 新增了两个 Pod，原来的三个继续运行。

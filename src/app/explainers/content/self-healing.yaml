@@ -319,5 +319,5 @@ quiz:
     - text: { en: Its container crashes, zh-CN: 容器崩溃 }
       right: true
       because: { en: The kubelet restarts containers without any controller., zh-CN: kubelet 重启容器，不需要任何控制器。 }
-lesson: pods-come-back
+lesson: site-healing
 docs: /docs/concepts/architecture/self-healing/

@@ -8,7 +8,8 @@ answer:
   en: Kubernetes runs your programs on a group of machines, and keeps them running when one fails. Docker alone fails with its machine.
   zh-CN: Kubernetes 在一组机器上替你运行程序，坏了一台，它会让程序重新跑起来。只用 Docker，机器一坏程序就停了。
 
-cluster: { nodes: 2 }
+# The first pod goes to the larger node, whatever the reader's words are.
+cluster: { nodes: [{ name: node-1, cpu: 8, memory: 16Gi }, { name: node-2 }] }
 files:
   - name: site.yaml
     text: |
@@ -255,5 +256,5 @@ quiz:
       because:
         en: That needs a stored object, such as a Deployment.
         zh-CN: 前提是集群里存有 Deployment 这样的要求。
-lesson: first-pod
+lesson: site-start
 docs: /docs/concepts/overview/

@@ -366,8 +366,6 @@ export default {
     network_noDisks: 'Each pod gets an IP address, at which others can reach it.',
     run_one: 'The kubelet sets up and starts {{pod}}.',
     run_other: 'The kubelets set up and start each pod.',
-    stop_one: 'The kubelet asks the pod’s containers to exit.',
-    stop_other: 'The kubelets ask the pods’ containers to exit.',
     teardown: 'With no container running, the pod gives its IP address back.',
     gone_one: 'Only now does the API server forget the pod.',
     gone_other: 'Only now does the API server forget the {{count}} pods.',

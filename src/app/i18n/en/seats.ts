@@ -4,7 +4,8 @@ export default {
   job: {
     controller:
       'You work in the controller manager. Keep as many pods as are wanted. You know only what your watch, a news feed, tells you.',
-    scheduler: 'Every new pod needs a node. Choose one with enough free CPU and memory. A taint reserves a node for other pods.',
+    scheduler: 'Every new pod needs a node. Choose one with enough free CPU and memory.',
+    taint: 'A taint reserves a node for other pods.',
     kubelet: 'Make your node’s pods run, and tell the API server. A container runs in a sandbox, which holds the pod’s network.',
     all: 'Take one pod through three seats: create it, choose its node, and run it.',
   },

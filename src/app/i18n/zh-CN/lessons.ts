@@ -342,8 +342,6 @@ export default {
     network_noDisks: '每个 Pod 得到一个 IP 地址，别人可以通过它来访问。',
     run_one: 'kubelet 准备并启动 {{pod}}。',
     run_other: 'kubelet 准备并启动各个 Pod。',
-    stop_one: 'kubelet 通知 Pod 里的容器退出。',
-    stop_other: '各节点的 kubelet 通知 Pod 里的容器退出。',
     teardown: '容器都已停止，Pod 交还了 IP 地址。',
     gone_other: '直到这时，API 服务器才删掉这 {{count}} 个 Pod 的记录。',
     wait_pullBackOff: 'kubelet 等待约 {{time}}后再次拉取：ImagePullBackOff。',

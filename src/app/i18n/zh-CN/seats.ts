@@ -3,7 +3,8 @@ export default {
   part: { controller: 'ReplicaSet 控制器', scheduler: '调度器', kubelet: 'kubelet' },
   job: {
     controller: '你在控制器管理器里工作。让 Pod 的数量符合期望。你只知道监视（推送给你的消息）告诉你的事。',
-    scheduler: '每个新的 Pod 都需要节点。选一个空闲 CPU 和内存都够的。污点表示节点要留给别的 Pod。',
+    scheduler: '每个新的 Pod 都需要节点。选一个空闲 CPU 和内存都够的。',
+    taint: '污点表示节点要留给别的 Pod。',
     kubelet: '让你这个节点的 Pod 运行起来，再告诉 API 服务器。容器在沙箱里运行，Pod 的网络也在沙箱里。',
     all: '带一个 Pod 走过三个席位：创建它，为它选节点，再运行它。',
   },

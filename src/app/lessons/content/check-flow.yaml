@@ -1,73 +1,48 @@
 id: check-flow
+revision: 2
 variables:
-  COUNT: [5, 3, 6]
+  COUNT: [4, 3, 5]
 title:
-  en: 'Check: more of your site'
-  zh-CN: 检验：让网站多跑几份
+  en: 'Check: a busy wiki'
+  zh-CN: 检验：忙不过来的维基
 about:
-  en: Have the cluster keep more pods of your site running.
-  zh-CN: 让集群为你的网站保持更多的 Pod。
-cluster: { behaviorVersion: 11, nodes: 3 }
+  en: Have the cluster keep more pods of a wiki running.
+  zh-CN: 让集群为维基保持更多的 Pod。
+cluster: { behaviorVersion: 12, nodes: 3 }
 view: cluster
 quiet: true
 nodeDetails: []
 
-files:
-  - name: site.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: site
-      spec:
-        replicas: 2
-        selector:
-          matchLabels:
-            app: site
-        template:
-          metadata:
-            labels:
-              app: site
-          spec:
-            containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-
 setup:
-  - apply: site.yaml
+  - run: kubectl create deployment wiki --image=httpd:2.4 --replicas=2
 
 tasks:
-  - ask:
-      en: Your site runs in two pods, and more visitors are coming. Have the cluster keep exactly $COUNT pods of it running, even if one is deleted later.
-      zh-CN: 你的网站现在有两个 Pod，而访客越来越多。让集群为它保持正好 $COUNT 个 Pod，即使以后有 Pod 被删除也不会少。
+  - title: { en: The file is lost, zh-CN: 文件找不到了 }
+    ask:
+      en: A wiki runs in two pods, and nobody has its file.
+      zh-CN: 一个维基运行在两个 Pod 里，可谁也没有它的文件。
     wanted:
-      en: The Deployment `site` with exactly $COUNT running pods.
-      zh-CN: Deployment `site` 正好有 $COUNT 个运行中的 Pod。
+      en: It keeps exactly $COUNT pods, even if one is deleted later.
+      zh-CN: 它保持正好 $COUNT 个 Pod，以后删掉一个也会补上。
     goal:
-      - objects: { kind: deployment, name: site, where: { spec.replicas: $COUNT } }
-      - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT, every: true }
+      - objects: { kind: deployment, name: wiki, where: { spec.replicas: $COUNT } }
+      - objects: { kind: pods, selector: app=wiki, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT, every: true }
     hints:
       - text:
-          en: Do not start the pods yourself. Tell the Deployment how many you want.
-          zh-CN: 不用自己去启动 Pod。告诉 Deployment 你想要几个就行。
+          en: Do not start the pods yourself. Tell the Deployment how many you want, with a command or on its card in the view.
+          zh-CN: 不用自己去启动 Pod。用命令，或者点击视图里的 Deployment，告诉它你想要几个。
       - text:
-          en: 'In `site.yaml`, write `replicas: $COUNT`, and click **Apply**.'
-          zh-CN: '在 `site.yaml` 里写上 `replicas: $COUNT`，再点击**应用**。'
+          en: Type `$ kubectl scale deployment wiki --replicas=$COUNT`
+          zh-CN: 输入 `$ kubectl scale deployment wiki --replicas=$COUNT`
     solution:
-      apply: site.yaml
-      replace: [{ from: 'replicas: 2', to: 'replicas: $COUNT' }]
-    alternatives:
-      - run: kubectl scale deployment site --replicas=$COUNT
+      run: kubectl scale deployment wiki --replicas=$COUNT
     nearMisses:
-      - actions: { apply: site.yaml }
+      - actions: { run: kubectl run wiki-3 --image=httpd:2.4 }
 
 debrief:
-  en: You changed one number. A controller created the pods, the scheduler picked their nodes, and the kubelets started them.
-  zh-CN: 你只改了一个数字。控制器创建了 Pod，调度器为它们选好节点，kubelet 再把它们启动起来。
+  en: You changed one number. The cluster’s parts did the rest.
+  zh-CN: 你只改了一个数字。其余的由集群的各个组件完成。
 ability:
-  en: Change how many pods a Deployment keeps running.
-  zh-CN: 调整 Deployment 保持运行的 Pod 数量。
+  en: Change how many pods a Deployment keeps.
+  zh-CN: 调整 Deployment 保持的 Pod 数量。
 docs: /docs/concepts/workloads/controllers/deployment/

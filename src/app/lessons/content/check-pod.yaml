@@ -1,67 +1,66 @@
 id: check-pod
+revision: 2
 variables:
-  HELPER: [cache, memory, front]
-  IMAGE: ['redis:7', 'memcached:1.6', 'nginx:1.27']
+  HELPER: [cache, memory, store]
+  IMAGE: ['redis:7', 'memcached:1.6', 'redis:7']
 title:
   en: 'Check: two programs together'
   zh-CN: 检验：两个程序在一起
 about:
-  en: Run a second program right beside your site.
-  zh-CN: 让另一个程序紧挨着你的网站运行。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Run a second program right beside a web server.
+  zh-CN: 让另一个程序紧挨着 Web 服务器运行。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 quiet: true
 nodeDetails: []
 
 files:
-  - name: site.yaml
+  - name: forum.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: site
+        name: forum
       spec:
         containers:
-          - name: site
-            image: hashicorp/http-echo:1.0
-            env:
-              - name: ECHO_TEXT
-                value: Hello from my site
+          - name: web
+            image: nginx:1.27
 
 tasks:
-  - ask:
-      en: Your site needs a helper that always runs on the same node, with the same IP address. Name it `$HELPER`, and use the image `$IMAGE`. Add it to `site.yaml` first, and then start both.
-      zh-CN: 你的网站需要一个帮手，它必须始终和网站在同一个节点上，用同一个 IP 地址。帮手名叫 `$HELPER`，镜像是 `$IMAGE`。先把它写进 `site.yaml`，再一起启动。
+  - title: { en: A forum needs a helper, zh-CN: 论坛需要一个帮手 }
+    ask:
+      en: Before you start `forum.yaml`, give it a program named `$HELPER`, with the image `$IMAGE`.
+      zh-CN: 启动 `forum.yaml` 之前，先给它加一个名叫 `$HELPER` 的程序，镜像是 `$IMAGE`。
     wanted:
-      en: One pod `site`, in which your site and `$HELPER` both run.
-      zh-CN: 一个名为 `site` 的 Pod，网站和 `$HELPER` 都在里面运行。
+      en: Both run, and can reach each other at `localhost`.
+      zh-CN: 两者都在运行，而且能通过 `localhost` 互相访问。
     goal:
-      - objects: { kind: pod, name: site, where: { 'spec.containers[*].name': $HELPER } }
-      - objects: { kind: pod, name: site, where: { 'spec.containers[*].image': { contains: $IMAGE } } }
-      - objects: { kind: pod, name: site, where: { 'spec.containers[*].image': { contains: http-echo } } }
-      - objects: { kind: pod, name: site, where: { 'status.conditions[type=Ready].status': 'True' } }
+      - objects: { kind: pod, name: forum, where: { 'spec.containers[*].name': $HELPER } }
+      - objects: { kind: pod, name: forum, where: { 'spec.containers[*].image': { contains: $IMAGE } } }
+      - objects: { kind: pod, name: forum, where: { 'spec.containers[*].image': { contains: nginx } } }
+      - objects: { kind: pod, name: forum, where: { 'status.conditions[type=Ready].status': 'True' } }
     hints:
-      - when: { objects: { kind: pod, name: site, where: { 'spec.containers[*].name': { not: $HELPER } } } }
+      - when: { objects: { kind: pod, name: forum, where: { 'spec.containers[*].name': { not: $HELPER } } } }
         text:
-          en: 'A pod that exists cannot get another container. Delete it before you apply the file again: `$ kubectl delete pod site`'
-          zh-CN: 已经存在的 Pod 不能再加容器。先删除它，再重新应用文件：`$ kubectl delete pod site`
+          en: 'The pod exists already, and a pod cannot gain a container. Delete it in the **Terminal** tab, and then apply the file with both: `kubectl delete pod forum`'
+          zh-CN: Pod 已经建好了，而 Pod 不能再添容器。先在**终端**里删除它，再应用写有两个容器的文件：`kubectl delete pod forum`
       - text:
-          en: Containers share a node and an address when they are in the same pod. `containers` is a list, and each entry begins with a dash.
-          zh-CN: 同一个 Pod 里的容器共用节点和地址。`containers` 是一个列表，每一项都以短横线开头。
+          en: Containers share an address when they are in the same pod. `containers` is a list, and each entry begins with a dash.
+          zh-CN: 同一个 Pod 里的容器共用地址。`containers` 是一个列表，每一项都以短横线开头。
       - text:
-          en: 'At the end of the file, add `- name: $HELPER` in line with `- name: site`. Below it, add `image: $IMAGE` in line with the other `image`.'
-          zh-CN: '在文件末尾加一行 `- name: $HELPER`，与 `- name: site` 对齐。下一行写 `image: $IMAGE`，与上面的 `image` 对齐。'
+          en: 'At the end of the file, add `- name: $HELPER` in line with `- name: web`. Below it, add `image: $IMAGE` in line with the other `image`.'
+          zh-CN: '在文件末尾加一行 `- name: $HELPER`，与 `- name: web` 对齐。下一行写 `image: $IMAGE`，与上面的 `image` 对齐。'
     solution:
-      apply: site.yaml
-      replace: [{ from: "  containers:\n", to: "  containers:\n    - name: $HELPER\n      image: $IMAGE\n" }]
+      apply: forum.yaml
+      replace: [{ from: "nginx:1.27\n", to: "nginx:1.27\n    - name: $HELPER\n      image: $IMAGE\n" }]
     nearMisses:
-      - actions: { apply: site.yaml }
-      - actions: [{ apply: site.yaml }, { run: kubectl run $HELPER --image=$IMAGE }]
+      - actions: { apply: forum.yaml }
+      - actions: [{ apply: forum.yaml }, { run: kubectl run $HELPER --image=$IMAGE }]
 
 debrief:
-  en: Containers that must stay together go into one pod. They get one node and share one IP address.
-  zh-CN: 必须待在一起的容器，就放进同一个 Pod。它们会分到同一个节点，共用一个 IP 地址。
+  en: They are in one pod. So they share a node and an address.
+  zh-CN: 它们在同一个 Pod 里。所以节点和地址都是共用的。
 ability:
-  en: Put two containers that belong together into one pod.
-  zh-CN: 把需要在一起的两个容器放进同一个 Pod。
+  en: Put containers that belong together into one pod.
+  zh-CN: 把需要在一起的容器放进同一个 Pod。
 docs: /docs/concepts/workloads/pods/

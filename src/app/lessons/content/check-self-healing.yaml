@@ -1,127 +1,118 @@
 id: check-self-healing
+revision: 2
 variables:
   COUNT: [2, 3, 4]
-  OTHER: [blog, wiki, shop]
+  APP: [forum, wiki, blog]
 title:
-  en: 'Check: a site that comes back'
-  zh-CN: 检验：让网站自己恢复
+  en: 'Check: pods that come back'
+  zh-CN: 检验：让 Pod 自己回来
 about:
-  en: Make sure that a lost pod of your site is replaced.
-  zh-CN: 确保网站的 Pod 丢了以后有新的补上。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Make sure that lost pods are replaced.
+  zh-CN: 确保 Pod 丢了以后有新的补上。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 quiet: true
 nodeDetails: []
 
 files:
-  - name: site.yaml
+  - name: $APP.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: site
+        name: $APP
         labels:
-          app: site
+          app: $APP
       spec:
         containers:
-          - name: site
-            image: hashicorp/http-echo:1.0
-            env:
-              - name: ECHO_TEXT
-                value: Hello from my site
-  - name: $OTHER.yaml
+          - name: $APP
+            image: httpd:2.4
+  - name: mail.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: $OTHER
+        name: mail
       spec:
         replicas: 1
         selector:
           matchLabels:
-            app: $OTHER
+            app: mail
         template:
           metadata:
             labels:
-              app: $OTHER
+              app: mail
           spec:
             containers:
-              - name: $OTHER
+              - name: mail
                 image: nginx:1.27
 
 setup:
-  - apply: site.yaml
-  - run: kubectl create service nodeport site --tcp=80:5678 --node-port=30080
-  - apply: $OTHER.yaml
+  - apply: mail.yaml
 
 tasks:
-  - ask:
-      en: If the pod of `$OTHER` is lost, a new one comes. Your site in `site.yaml` would stay down. Run the site as $COUNT pods that are replaced when they are lost.
-      zh-CN: '`$OTHER` 的 Pod 丢了，会有新的补上；`site.yaml` 里你的网站却不会恢复。请让网站以 $COUNT 个 Pod 运行，而且丢了就有新的补上。'
+  - title: { en: Lost again last night, zh-CN: 昨晚又没了 }
+    ask:
+      en: The pod from `$APP.yaml` was lost, and stayed away. `mail` always comes back.
+      zh-CN: 用 `$APP.yaml` 启动的 Pod 丢了，再也没回来。`mail` 却总能恢复。
     checklist:
       - text:
-          en: 'At least $COUNT pods with the label `app: site` run your site'
-          zh-CN: '至少有 $COUNT 个带 `app: site` 标签的 Pod 在运行网站'
+          en: '$COUNT pods labelled `app: $APP` run `httpd:2.4`'
+          zh-CN: '$COUNT 个带 `app: $APP` 标签的 Pod 运行着 `httpd:2.4`'
         goal:
-          - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: $COUNT } }
-          - objects: { kind: pods, selector: app=site, where: { 'spec.containers[*].image': { contains: http-echo } }, every: true }
+          - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: $COUNT } }
+          - objects: { kind: pods, selector: app=$APP, where: { 'spec.containers[*].image': { contains: httpd } }, every: true }
         unmet:
           - null
-          - en: One of them does not run your site’s image, `hashicorp/http-echo:1.0`.
-            zh-CN: 其中有 Pod 运行的不是网站的镜像 `hashicorp/http-echo:1.0`。
+          - en: One of them does not run the image `httpd:2.4`.
+            zh-CN: 其中有 Pod 运行的不是镜像 `httpd:2.4`。
       - text:
           en: If all are deleted, $COUNT new ones come
-          zh-CN: 把它们全部删除后，会补上 $COUNT 个新的
-        after: [kubectl delete pods -l app=site]
+          zh-CN: 全部删除后，会补上 $COUNT 个新的
+        after: [kubectl delete pods -l app=$APP]
         goal:
-          objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT }
+          objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT }
         unmet:
-          - en: The test deleted your site’s pods. The number that came back was not $COUNT.
-            zh-CN: 测试删除了网站的所有 Pod，补上的数量不是 $COUNT 个。
+          - en: The test deleted the pods. The number that came back was not $COUNT.
+            zh-CN: 测试删除了所有 Pod，补上的数量不是 $COUNT 个。
     hints:
       - text:
           en: Compare the two files. Nothing replaces a pod that was created by itself.
           zh-CN: 比较一下两个文件。单独创建的 Pod 丢了，没有谁会来补。
       - text:
-          en: Your site needs a Deployment. Copy the text of `$OTHER.yaml` into `site.yaml`, and replace each `$OTHER` with `site`.
-          zh-CN: 网站需要一个 Deployment。把 `$OTHER.yaml` 的内容复制到 `site.yaml`，再把每个 `$OTHER` 都换成 `site`。
-      - text:
-          en: 'Give that Deployment `replicas: $COUNT` and your site’s container, with `image: hashicorp/http-echo:1.0`. Then click **Apply**.'
-          zh-CN: '给这个 Deployment 写上 `replicas: $COUNT`，容器换成网站的，镜像是 `hashicorp/http-echo:1.0`。然后点击**应用**。'
+          en: 'Copy the text of `mail.yaml` into `$APP.yaml`, and replace each `mail` with `$APP`. Write `replicas: $COUNT` and `image: httpd:2.4`.'
+          zh-CN: '把 `mail.yaml` 的内容复制到 `$APP.yaml`，每个 `mail` 都换成 `$APP`，再写上 `replicas: $COUNT` 和 `image: httpd:2.4`。'
     solution:
-      apply: site.yaml
+      apply: $APP.yaml
       text: |
         apiVersion: apps/v1
         kind: Deployment
         metadata:
-          name: site
+          name: $APP
         spec:
           replicas: $COUNT
           selector:
             matchLabels:
-              app: site
+              app: $APP
           template:
             metadata:
               labels:
-                app: site
+                app: $APP
             spec:
               containers:
-                - name: site
-                  image: hashicorp/http-echo:1.0
-                  env:
-                    - name: ECHO_TEXT
-                      value: Hello from my site
+                - name: $APP
+                  image: httpd:2.4
     alternatives:
-      - run: kubectl create deployment site --image=hashicorp/http-echo:1.0 --replicas=$COUNT
+      - run: kubectl create deployment $APP --image=httpd:2.4 --replicas=$COUNT
     nearMisses:
-      - actions: { apply: site.yaml }
+      - actions: { apply: $APP.yaml }
         fails: 1
-      - actions: { run: 'kubectl run second --image=hashicorp/http-echo:1.0 --labels=app=site' }
+      - actions: [{ apply: $APP.yaml }, { run: 'kubectl run second --image=httpd:2.4 --labels=app=$APP' }]
 
 debrief:
-  en: A pod comes back only if something counts the pods. A Deployment has a ReplicaSet that does so.
-  zh-CN: 只有当有谁在清点 Pod 时，丢了的 Pod 才会补上。Deployment 的 ReplicaSet 做的就是这件事。
+  en: A pod comes back only if something counts. A Deployment’s ReplicaSet does.
+  zh-CN: 有谁在清点，丢了的 Pod 才会补上。Deployment 的 ReplicaSet 做的就是这件事。
 ability:
-  en: Run a program so that its lost pods are replaced.
-  zh-CN: 让程序的 Pod 丢失后能自动补上。
+  en: Write a Deployment.
+  zh-CN: 写出一个 Deployment。
 docs: /docs/concepts/architecture/self-healing/

@@ -1,118 +1,82 @@
 id: check-services
+revision: 2
 variables:
-  NAME: [www, home, pages]
+  NAME: [news, board, diary]
   PORT: [8080, 9000, 3000]
 title:
-  en: 'Check: a second name'
-  zh-CN: 检验：再起一个名字
+  en: 'Check: a name for a blog'
+  zh-CN: 检验：给博客起个名字
 about:
-  en: Let other pods reach your site under another name and port.
-  zh-CN: 让其他 Pod 用另一个名字和端口访问你的网站。
-cluster: { behaviorVersion: 11, nodes: 2 }
-view: cluster
+  en: Write a Service from an empty file.
+  zh-CN: 从空白文件写出一个 Service。
+cluster: { behaviorVersion: 12, nodes: 2 }
+view: { name: cluster, layers: [labels] }
 quiet: true
 nodeDetails: []
 
 files:
-  - name: site.yaml
+  - name: blog.yaml
+    text: ''
+  - name: mail.yaml
     text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: site
-      spec:
-        replicas: 2
-        selector:
-          matchLabels:
-            app: site
-        template:
-          metadata:
-            labels:
-              app: site
-          spec:
-            containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-      ---
       apiVersion: v1
       kind: Service
       metadata:
-        name: site
+        name: mail
       spec:
-        type: NodePort
         selector:
-          app: site
+          app: mail
         ports:
           - port: 80
-            targetPort: 5678
+            targetPort: 8080
 
 setup:
-  - apply: site.yaml
+  - run: kubectl create deployment blog --image=httpd:2.4 --replicas=2
+  - run: kubectl create deployment mail --image=gcr.io/google-samples/hello-app:1.0
+  - apply: mail.yaml
   - run: kubectl run visitor --image=curlimages/curl:8.14.1 --command -- sleep infinity
 
 tasks:
-  - ask:
-      en: The pod `visitor` reaches your site at `http://site`. Make `http://$NAME:$PORT` lead to your site too. The old address must keep working.
-      zh-CN: Pod `visitor` 现在通过 `http://site` 访问你的网站。请让 `http://$NAME:$PORT` 也能访问到它，原来的地址要照常可用。
-    checklist:
-      - text:
-          en: '`visitor` reaches your site at `http://$NAME:$PORT`'
-          zh-CN: '`visitor` 能通过 `http://$NAME:$PORT` 访问网站'
-        goal:
-          - objects: { kind: service, name: $NAME }
-          - connects: { from: run=visitor, to: $NAME, port: $PORT, reaches: app=site }
-      - text:
-          en: '`http://site` still works'
-          zh-CN: '`http://site` 仍然可用'
-        goal:
-          connects: { from: run=visitor, to: site, port: 80, reaches: app=site }
+  - title: { en: A blog without an address, zh-CN: 博客还没有地址 }
+    ask:
+      en: The blog’s pods listen on port 80. Write `blog.yaml`, with `mail.yaml` as a model.
+      zh-CN: 博客的 Pod 监听 80 端口。请写好 `blog.yaml`，可以参考 `mail.yaml`。
+    wanted:
+      en: Other pods reach the blog at `http://$NAME:$PORT`.
+      zh-CN: 别的 Pod 能通过 `http://$NAME:$PORT` 访问博客。
+    goal:
+      - objects: { kind: service, name: $NAME }
+      - connects: { from: run=visitor, to: $NAME, port: $PORT, reaches: app=blog }
     hints:
       - text:
-          en: The name in an address is the name of a Service. Two Services can lead to the same pods.
-          zh-CN: 地址里的名字就是 Service 的名字。两个 Service 可以通向同一组 Pod。
-      - when: { objects: { kind: service, name: site, where: { 'spec.ports[*].port': { not: 80 } } } }
-        text:
-          en: '`http://site` calls port 80, so the Service `site` needs `port: 80` again.'
-          zh-CN: '`http://site` 访问的是 80 端口，所以 Service `site` 要改回 `port: 80`。'
-      - when: { objects: { kind: service, name: $NAME, where: { 'spec.ports[*].targetPort': { not: 5678 } } } }
-        text:
-          en: Your site still listens on 5678, so `targetPort` must be 5678. Clients call `port`.
-          zh-CN: 网站监听的仍然是 5678，所以 `targetPort` 必须是 5678。客户端访问的是 `port`。
+          en: The name in an address is the name of a Service. Its selector needs the label that the blog’s pods have in the view.
+          zh-CN: 地址里的名字就是 Service 的名字。它的选择算符要写博客 Pod 的标签，视图里能看到。
       - text:
-          en: 'Copy the Service in `site.yaml`, with its line `---`. In the copy, write `name: $NAME` and `port: $PORT`. Then click **Apply**.'
-          zh-CN: '把 `site.yaml` 里的 Service 连同 `---` 那一行复制一份，在新的一份里写上 `name: $NAME` 和 `port: $PORT`，再点击**应用**。'
+          en: 'Copy the model, and write `name: $NAME`, `app: blog`, `port: $PORT` and `targetPort: 80`.'
+          zh-CN: '把参考文件复制过来，写上 `name: $NAME`、`app: blog`、`port: $PORT` 和 `targetPort: 80`。'
     solution:
-      apply: site.yaml
-      replace:
-        - from: "---\n"
-          to: |
-            ---
-            apiVersion: v1
-            kind: Service
-            metadata:
-              name: $NAME
-            spec:
-              selector:
-                app: site
-              ports:
-                - port: $PORT
-                  targetPort: 5678
-            ---
+      apply: blog.yaml
+      text: &service |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: $NAME
+        spec:
+          selector:
+            app: blog
+          ports:
+            - port: $PORT
+              targetPort: 80
     alternatives:
-      - run: kubectl expose deployment site --name=$NAME --port=$PORT --target-port=5678
+      - run: kubectl expose deployment blog --name=$NAME --port=$PORT --target-port=80
     nearMisses:
-      - actions: { apply: site.yaml }
-        fails: 1
-      - actions: { run: kubectl expose deployment site --name=$NAME --port=$PORT }
-        fails: 1
+      - actions: { apply: blog.yaml, text: *service, replace: [{ from: 'targetPort: 80', to: 'targetPort: 8080' }] }
+      - actions: { apply: blog.yaml, text: *service, replace: [{ from: 'app: blog', to: 'app: $NAME' }] }
 
 debrief:
-  en: A Service gives pods a name and a port that stay. Its selector finds the pods, and `targetPort` says where they listen.
-  zh-CN: Service 给 Pod 一个不变的名字和端口。它靠选择算符找到 Pod，`targetPort` 则是 Pod 监听的端口。
+  en: Callers know only the name and `port`. The selector and `targetPort` lead to the program.
+  zh-CN: 调用方只需要知道名字和 `port`。选择算符和 `targetPort` 负责找到程序。
 ability:
-  en: Give pods a name and a port with a Service.
-  zh-CN: 用 Service 给一组 Pod 提供名字和端口。
+  en: Write a Service.
+  zh-CN: 写出一个 Service。
 docs: /docs/concepts/services-networking/service/

@@ -1,14 +1,14 @@
 id: check-what-is-kubernetes
+revision: 2
 variables:
-  OLD: [shop, chat, forum]
   NEW: [blog, wiki, news]
 title:
-  en: 'Check: one pod for another'
-  zh-CN: 检验：换一个 Pod
+  en: 'Check: one more pod'
+  zh-CN: 检验：再来一个 Pod
 about:
-  en: Start one pod and remove another, by yourself.
-  zh-CN: 自己动手，启动一个 Pod，再删掉另一个。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Start a second pod, by yourself.
+  zh-CN: 自己动手，再启动一个 Pod。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 quiet: true
 nodeDetails: []
@@ -19,63 +19,57 @@ files:
       apiVersion: v1
       kind: Pod
       metadata:
-        name: example
+        name: mail
       spec:
         containers:
           - name: server
             image: nginx:1.27
 
 setup:
-  - run: kubectl run $OLD --image=nginx:1.27
-  - run: kubectl run mail --image=nginx:1.27
+  - apply: pod.yaml
 
 tasks:
-  - ask:
-      en: You no longer need the pod `$OLD`. Get rid of it, and start a web server in a pod named `$NEW`. You can use the file below.
-      zh-CN: Pod `$OLD` 已经用不着了。把它去掉，再启动一个名为 `$NEW` 的 Pod 来运行 Web 服务器。可以利用下面的文件。
+  - title: { en: A friend wants a pod too, zh-CN: 朋友也想要一个 Pod }
+    ask:
+      en: '`pod.yaml` started the pod `mail`.'
+      zh-CN: Pod `mail` 是用 `pod.yaml` 启动的。
     checklist:
       - text:
-          en: A pod named `$NEW` is running
-          zh-CN: 名为 `$NEW` 的 Pod 正在运行
+          en: A pod `$NEW` runs the image `httpd:2.4`
+          zh-CN: Pod `$NEW` 运行着镜像 `httpd:2.4`
         goal:
-          objects: { kind: pod, name: $NEW, where: { 'status.conditions[type=Ready].status': 'True' } }
+          objects: { kind: pod, name: $NEW, where: { 'spec.containers[0].image': { contains: httpd }, 'status.conditions[type=Ready].status': 'True' } }
       - text:
-          en: '`$OLD` is gone, and `mail` still runs'
-          zh-CN: '`$OLD` 没有了，`mail` 仍在运行'
+          en: '`mail` runs as before'
+          zh-CN: '`mail` 照常运行'
         goal:
-          - objects: { kind: pod, name: $OLD, count: 0 }
-          - objects: { kind: pod, name: mail, where: { status.phase: Running } }
+          objects: { kind: pod, name: mail, where: { 'spec.containers[0].image': { contains: nginx }, status.phase: Running } }
     hints:
-      - text:
-          en: These are two separate jobs. Starting a pod with a new name does not remove an old one.
-          zh-CN: 这是两件事。用新名字启动一个 Pod，并不会去掉原来的 Pod。
-      - text:
-          en: 'The pod’s name is in line 4 of the file. Write `name: $NEW` there, and click **Apply**.'
-          zh-CN: 'Pod 的名字在文件第 4 行。把它改成 `name: $NEW`，再点击**应用**。'
-      - text:
-          en: Type `$ kubectl delete pod $OLD`
-          zh-CN: 输入 `$ kubectl delete pod $OLD`
-      - when: { objects: { kind: pod, name: mail, count: 0 } }
+      - when: { objects: { kind: pod, name: mail, where: { 'spec.containers[0].image': { contains: httpd } } } }
         text:
-          en: '`mail` was still needed. Start a pod with that name again, from the same file.'
-          zh-CN: '`mail` 还有用。请用同一个文件，再启动一个叫这个名字的 Pod。'
+          en: 'The file still named `mail`, so it changed that pod. Apply it with `name: mail` and `image: nginx:1.27` again.'
+          zh-CN: '文件里的名字还是 `mail`，所以改动的是它。请写回 `name: mail` 和 `image: nginx:1.27`，再应用一次。'
+      - text:
+          en: Kubernetes knows a pod by the name under `metadata`. Another name means another pod.
+          zh-CN: Kubernetes 靠 `metadata` 下面的名字认出 Pod。名字不同，就是另一个 Pod。
+      - text:
+          en: 'Write `name: $NEW` under `metadata`, and `image: httpd:2.4`. Then apply the file.'
+          zh-CN: '在 `metadata` 下面写 `name: $NEW`，镜像写 `image: httpd:2.4`，然后应用文件。'
     solution:
-      - &start
-        apply: pod.yaml
-        replace: [{ from: 'name: example', to: 'name: $NEW' }]
-      - &remove { run: kubectl delete pod $OLD }
+      apply: pod.yaml
+      replace: [&name { from: 'name: mail', to: 'name: $NEW' }, &image { from: 'nginx:1.27', to: 'httpd:2.4' }]
     alternatives:
-      - [*remove, { run: 'kubectl run $NEW --image=nginx:1.27' }]
+      - run: kubectl run $NEW --image=httpd:2.4
     nearMisses:
-      - actions: [{ apply: pod.yaml }, *remove]
+      - actions: { apply: pod.yaml, replace: [*name] }
         fails: 1
-      - actions: [*start]
-        fails: 2
+      - actions: { apply: pod.yaml, replace: [*image] }
+        fails: 1
 
 debrief:
-  en: Kubernetes knows each pod by its name. You say which pods you want, and it finds a node for them.
-  zh-CN: Kubernetes 靠名字区分 Pod。你只要说想要哪些 Pod，节点由它来找。
+  en: Kubernetes knows each pod by its name. It found a node for yours.
+  zh-CN: Kubernetes 靠名字区分 Pod。节点由它替你找。
 ability:
-  en: Start a pod, and remove one that is no longer needed.
-  zh-CN: 启动一个 Pod，并删除不再需要的 Pod。
+  en: Start a pod from a file.
+  zh-CN: 用文件启动一个 Pod。
 docs: /docs/concepts/overview/

@@ -22,11 +22,11 @@ const PLAN = [
   {
     title: { en: 'First steps', 'zh-CN': '起步' },
     topics: {
-      'what-is-kubernetes': ['first-pod'],
+      'what-is-kubernetes': ['site-start', 'first-pod'],
       pod: ['site-pod', 'pods-and-templates'],
       flow: ['site-deployment', 'first-deployment', 'yaml-and-objects'],
       services: ['site-service', 'a-name-for-many'],
-      'self-healing': ['pods-come-back'],
+      'self-healing': ['site-healing', 'pods-come-back'],
       containers: ['containers-and-vms', 'running-containers'],
       images: ['build-push-run'],
       microservices: [],

@@ -16,13 +16,13 @@ export function firstFileOf(lesson: Pick<Lesson, 'files' | 'tasks'>, at: number)
   return fileNamedIn(task?.ask, { files }) ?? files[0]?.name ?? fileNamedIn(task?.ask, lesson);
 }
 
-/** Returns the line of a file that a task's text names, or else the first that its solution changes. Lines count from 1. */
+/** Returns the line of a file that a task's text names, or else the first to change or to fill in. Lines count from 1. */
 export function firstLineOf(task: Task | undefined, { name, text }: FileText): number | undefined {
   const [, named] = /\blines? (\d+)/i.exec(task?.ask.en ?? '') ?? [];
   if (named !== undefined) return Number(named);
 
   const solution = task?.kind === 'deed' ? task.solution : [];
   const [changed] = solution.flatMap((act) => ('apply' in act && act.apply === name ? (act.changes ?? []) : []));
-  const offset = changed ? text.indexOf(changed[0]) : -1;
+  const offset = text.indexOf(changed?.[0] ?? 'TODO');
   return offset < 0 ? undefined : text.slice(0, offset).split('\n').length;
 }

@@ -93,6 +93,8 @@ export interface ViewRules extends TaskRules, StopRules {
   readonly hostProcesses: boolean | undefined;
   /** The kinds of component that the user has not met yet, whose job a view says beside their name. */
   readonly newComponents: readonly string[];
+  /** A kubelet's request to stop is called SIGTERM. */
+  readonly namesSignals: boolean;
 }
 
 export interface PageLayout {
@@ -171,6 +173,11 @@ function newComponentsOf({ lesson }: LessonState, { scene }: DemoState, isReadin
   return lesson?.componentNames === false ? NAMED_COMPONENTS : [];
 }
 
+/** An explainer names signals only if one of its steps is about them. */
+function namesSignalsOf({ lesson }: LessonState, { demo }: DemoState): boolean {
+  return demo.readyId === undefined ? lesson?.isQuiet !== true : demo.marks.some(({ cause }) => cause?.kind === 'signal');
+}
+
 export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }: ModeDetails): ViewRules {
   const base = baseOf(mode).name;
   const driver = playbackDriverOf(mode, playback);
@@ -202,5 +209,6 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
     namesDefaultNamespace: base !== 'lesson',
     hostProcesses: hostProcessesOf(lesson, demo),
     newComponents: newComponentsOf(lesson, demo, base === 'reading'),
+    namesSignals: namesSignalsOf(lesson, demo),
   };
 }

@@ -7,8 +7,6 @@ export const pod: Stage = {
 kind: Pod
 metadata:
   name: site
-  labels:
-    app: site
 spec:
   containers:
     - name: site

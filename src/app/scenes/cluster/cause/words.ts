@@ -1,9 +1,11 @@
 // The words of a cause, and the room that they need.
 import type { CauseActor, CauseAmount, CauseTarget, CauseWords, ClusterCause } from '#protocol/cluster-cause.ts';
+import type { SeatFacts } from '#protocol/seat-inputs.ts';
 import { FONT_PX } from '../../diagram/type-scale.ts';
 import type { Size } from '../boxes.ts';
 import { ROW_PX, wordsWidth, wrap } from '../fit-words.ts';
 import type { ClusterText } from '../tile-words.ts';
+import { ownDeedOf } from './own-deeds.ts';
 
 export interface CauseText {
   readonly actor: string;
@@ -48,7 +50,7 @@ function lengthText(us: number, t: ClusterText): string {
   return seconds > SECONDS_MAX && seconds % 60 === 0 ? t('cause.minutes', { minutes: seconds / 60 }) : t('cause.seconds', { seconds });
 }
 
-function wordsText(group: 'deed' | 'detail', { code, params = {} }: CauseWords<string>, t: ClusterText): string {
+function wordsText(group: 'deed' | 'ownDeed' | 'detail', { code, params = {} }: CauseWords<string>, t: ClusterText): string {
   const { lengthUs, resource } = params;
   const translated = {
     length: lengthUs === undefined ? '' : lengthText(Number(lengthUs), t),
@@ -66,19 +68,36 @@ function targetName(target: CauseTarget): string {
 /** These go on in the resting picture. Any other cause is over by then. */
 export const LASTING: ReadonlySet<ClusterCause['kind']> = new Set(['probe', 'throttle', 'measure', 'refuse'] as const);
 
-/**
- * A reader to whom the controller manager is new gets its name in place of a controller's.
- * @param isAtRest the picture only recalls the cause, which must not look as if it happened again
- */
-export function causeText(cause: ClusterCause, t: ClusterText, newComponents: readonly string[] = [], isAtRest = true): CauseText {
-  const isNewController = cause.actor.type === 'controller' && newComponents.includes('kube-controller-manager');
+/** The facts about the user that change the words of a cause. */
+export interface Audience {
+  /** A reader to whom the controller manager is new gets its name in place of a controller's. */
+  readonly newComponents?: readonly string[];
+  /** A beginner reads that a container is asked to stop, without the signal's name. */
+  readonly hidesSignals?: boolean;
+  readonly seat?: SeatFacts | undefined;
+}
+
+/** A move in a seat has none of the real part's reasons. */
+function ownText(cause: ClusterCause, code: string, t: ClusterText): CauseText {
+  const actor = t('cause.actor.user');
+  const deed = wordsText('ownDeed', { ...cause.deed, code }, t);
+  return { actor, deed, detail: undefined, sentence: t('cause.sentence', { actor, target: targetName(cause.target), deed }) };
+}
+
+/** @param isAtRest the picture only recalls the cause, which must not look as if it happened again */
+export function causeText(cause: ClusterCause, t: ClusterText, audience: Audience = {}, isAtRest = true): CauseText {
+  const ownDeed = ownDeedOf(cause, audience.seat);
+  if (ownDeed) return ownText(cause, ownDeed, t);
+
+  const isNewController = cause.actor.type === 'controller' && audience.newComponents?.includes('kube-controller-manager');
+  const isUnnamedSignal = audience.hidesSignals === true && cause.deed.code === 'stopSignal';
 
   // By the time of a resting picture, some or all of a grace period has passed.
   const isDetailPast = isAtRest && cause.detail?.code === 'grace';
 
   const actor = isNewController ? t('stage:name.kube-controller-manager') : actorText(cause.actor, t);
-  const own = wordsText('deed', cause.deed, t);
-  const reason = cause.detail && !isDetailPast ? wordsText('detail', cause.detail, t) : undefined;
+  const own = isUnnamedSignal ? t('cause.deed.stopRequest') : wordsText('deed', cause.deed, t);
+  const reason = cause.detail && !isDetailPast && !isUnnamedSignal ? wordsText('detail', cause.detail, t) : undefined;
 
   // Where there is room for only one line, a sum says more than the decision that follows from it.
   const deed = cause.sum ? wordsText('deed', cause.sum, t) : own;

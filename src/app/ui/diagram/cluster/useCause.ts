@@ -3,13 +3,15 @@ import { useMemo } from 'react';
 import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
 import { type PlacedCause, placeWords, routeCause, targetId } from '#app/scenes/cluster/cause/layout.ts';
 import { beforeArrival, isJudgedByRbac, summaryOf } from '#app/scenes/cluster/cause/together.ts';
-import { type CauseText, causeText } from '#app/scenes/cluster/cause/words.ts';
+import { type Audience, type CauseText, causeText } from '#app/scenes/cluster/cause/words.ts';
 import type { LaidOutScene } from '#app/scenes/cluster/frames.ts';
 import { obstaclesOf } from '#app/scenes/cluster/label-placement.ts';
 import { drawnCause } from '#app/scenes/cluster/scene.ts';
 import type { ClusterText } from '#app/scenes/cluster/tile-words.ts';
 import { gateLine } from '#app/scenes/cluster/wires.ts';
 import type { Cue, Phase } from '#app/scenes/motion/motion.ts';
+import { useWorld } from '#app/state/store.ts';
+import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { useClusterText } from './texts.ts';
 import { type RoutedPicture, routed } from './useCall.ts';
@@ -54,7 +56,7 @@ function routeIn(pictures: readonly RoutedPicture[], cause: ClusterCause): Route
 
 interface Wording {
   readonly t: ClusterText;
-  readonly newComponents: readonly string[];
+  readonly audience: Audience;
   readonly hasArrived: boolean;
   readonly isAtRest: boolean;
   /** The causes are over before their words could be read. */
@@ -65,7 +67,7 @@ interface Wording {
 function layOutCauses(
   causes: readonly ClusterCause[],
   pictures: readonly RoutedPicture[],
-  { t, newComponents, hasArrived, isAtRest, isBrief }: Wording,
+  { t, audience, hasArrived, isAtRest, isBrief }: Wording,
 ): DrawnCauses {
   const routes = causes.flatMap((cause) => routeIn(pictures, cause));
   const actorOf = ({ cause, placed }: RoutedCause): CauseStop | [] =>
@@ -92,7 +94,7 @@ function layOutCauses(
   const all = pictures.map((each) => obstaclesOf({ ...each, t }, each.wires));
   const wires = pictures.flatMap((each) => each.wires);
   const obstacles = { ...obstaclesOf({ ...picture, t }, wires), solids: all.flatMap(({ solids }) => solids) };
-  const text = causeText(cause, t, newComponents, isAtRest);
+  const text = causeText(cause, t, audience, isAtRest);
   const legs = routes.flatMap(({ placed }) => placed.legs);
   return { ...drawn, words: { cause, text, bubble: placeWords(cause, text, legs, { ...picture, obstacles, wires }) } };
 }
@@ -103,9 +105,19 @@ function causesOf({ event }: Cue, showsCauses: boolean): readonly ClusterCause[]
   return showsCauses || (event.type === 'act' && event.inputIndex !== undefined) ? event.causes : [];
 }
 
+function useAudience(): Audience {
+  const newComponents = useViewRules((rules) => rules.newComponents);
+  const namesSignals = useViewRules((rules) => rules.namesSignals);
+  const isFirstStory = useOfferName() !== undefined;
+  const seat = useWorld(({ model }) => model.facts.seat);
+
+  const hidesSignals = isFirstStory || !namesSignals;
+  return useMemo(() => ({ newComponents, hidesSignals, seat }), [newComponents, hidesSignals, seat]);
+}
+
 export function useCauses(picture: RoutedPicture, played: PlayedCue | undefined, showsCauses: boolean): DrawnCauses | undefined {
   const t = useClusterText();
-  const newComponents = useViewRules((rules) => rules.newComponents);
+  const audience = useAudience();
   const { cue, before, after } = played ?? {};
   const hasArrived = !played || played.phase === 'arrived' || played.cue.event.type === 'wait';
   const resting = played ? undefined : picture;
@@ -113,8 +125,8 @@ export function useCauses(picture: RoutedPicture, played: PlayedCue | undefined,
   return useMemo(() => {
     const causes = cue ? causesOf(cue, showsCauses) : [(resting && drawnCause(resting.scene)) ?? []].flat();
     const pictures = before && after ? [routed(after), routed(before)] : [resting ?? []].flat();
-    const wording = { t, newComponents, hasArrived, isAtRest: !cue, isBrief: cue?.isBrief === true };
+    const wording = { t, audience, hasArrived, isAtRest: !cue, isBrief: cue?.isBrief === true };
     const drawn = causes.length > 0 ? layOutCauses(causes, pictures, wording) : undefined;
     return cue || drawn?.routes.length ? drawn : undefined;
-  }, [cue, before, after, resting, hasArrived, showsCauses, t, newComponents]);
+  }, [cue, before, after, resting, hasArrived, showsCauses, t, audience]);
 }

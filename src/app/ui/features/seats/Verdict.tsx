@@ -15,7 +15,10 @@ export function deedText(deed: SeatDeed | undefined, t: TFunction<'seats'>): str
 }
 
 export function jobText({ parts, turns, knowledge }: SeatState, t: TFunction<'seats'>): string {
-  return t(`job.${parts.length > 1 && turns.length === 0 ? 'all' : knowledge.part}`);
+  if (parts.length > 1 && turns.length === 0) return t('job.all');
+
+  const hasTaint = knowledge.part === 'scheduler' && knowledge.nodes.some(({ taints }) => taints.length > 0);
+  return [t(`job.${knowledge.part}`), ...(hasTaint ? [t('job.taint')] : [])].join(' ');
 }
 
 function Sentence({ turn: { part, verdict } }: { readonly turn: SeatTurn }): React.JSX.Element {

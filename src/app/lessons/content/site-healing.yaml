@@ -1,0 +1,97 @@
+id: site-healing
+title:
+  en: Keep your site alive
+  zh-CN: 守住你的网站
+about:
+  en: Replace lost pods by hand, as the ReplicaSet controller does.
+  zh-CN: 像 ReplicaSet 控制器那样，亲手补上丢失的 Pod。
+site:
+  stage: service
+  fixed: { Deployment/site: [spec.replicas] }
+cluster: { behaviorVersion: 12, nodes: 2 }
+view: cluster
+quiet: true
+nodeDetails: []
+
+tasks:
+  - title: { en: You are the controller, zh-CN: 你来当控制器 }
+    ask:
+      en: One of your pods is about to be lost.
+      zh-CN: 你的一个 Pod 马上就要没了。
+    wanted:
+      en: Two pods answer your visitors again.
+      zh-CN: 重新有两个 Pod 接待访客。
+    seat:
+      take: controller
+      events: [kubectl delete pod -l app=site --field-selector spec.nodeName=node-2 --wait=false]
+    hints:
+      - text:
+          en: Create the missing pod once. Then wait until you hear of it.
+          zh-CN: 缺的那个 Pod 只创建一次，然后等它的消息。
+    goal:
+      objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
+    solution: [{ seat: create }, { seat: wait }]
+    learned:
+      en: Nobody told you to repair it. You only counted.
+      zh-CN: 没有谁命令你去修，你只是数了数。
+
+  - title: { en: A bad night, zh-CN: 不太平的一夜 }
+    ask:
+      en: This time you will not be told what is coming.
+      zh-CN: 这一次，不会有人告诉你要出什么事。
+    wanted:
+      en: Keep the wanted number, without a mistake.
+      zh-CN: 始终保持要求的数量，一步也不出错。
+    seat:
+      take: controller
+      events: [kubectl delete pods -l app=site --wait=false, kubectl scale deployment site --replicas=1]
+    hints:
+      - text:
+          en: Remember what you have asked for, since the news of it comes only when you wait. **Undo** takes a mistake back.
+          zh-CN: 记住自己已经提过的请求，它的消息要等一等才会到。走错了可以**撤销**。
+    goal:
+      seat: { maxMistakes: 0 }
+    solution: [{ seat: create }, { seat: create }, { seat: wait }, { seat: wait }, { seat: delete }, { seat: wait }]
+    nearMisses:
+      - actions: [{ seat: create }, { seat: create }, { seat: create }, { seat: wait }]
+    learned:
+      en: The real controller does just this, day and night.
+      zh-CN: 真正的控制器日夜不停，做的就是这件事。
+
+  - title: { en: 'Down, and nothing heals', zh-CN: 网站停了，却没人来修 }
+    ask:
+      en: The real controller is back, and a colleague has been at your site.
+      zh-CN: 真正的控制器回来了，而一位同事动过你的网站。
+    events:
+      - run: kubectl scale deployment site --replicas=0
+    wanted:
+      en: Visitors get your words, from at least two pods.
+      zh-CN: 访客重新看到你的话，而且至少有两个 Pod。
+    hints:
+      - text:
+          en: Look at the Deployment in the view. How many pods does it want?
+          zh-CN: 看看视图里的 Deployment，它现在要几个 Pod？
+      - text:
+          en: Apply your file again, or type `$ kubectl scale deployment site --replicas=2`
+          zh-CN: 重新应用你的文件，或者输入 `$ kubectl scale deployment site --replicas=2`
+    goal:
+      - objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 2 } } }
+      - traffic: { service: site, page: { matches: '\S' } }
+    solution:
+      run: kubectl scale deployment site --replicas=2
+    alternatives:
+      - apply: site.yaml
+    nearMisses:
+      - actions: { run: kubectl scale deployment site --replicas=1 }
+      - actions: { run: kubectl rollout restart deployment site }
+    learned:
+      en: Zero pods were wanted, so to Kubernetes nothing was broken.
+      zh-CN: 要求的就是零个 Pod，所以在 Kubernetes 看来什么都没坏。
+
+debrief:
+  en: '**Self-healing** is counting. It restores the desired state, even a wrong one.'
+  zh-CN: '**自愈**靠的就是清点。它恢复的是期望状态，哪怕这个期望是错的。'
+ability:
+  en: Say what Kubernetes repairs, and what it does not.
+  zh-CN: 说出 Kubernetes 会修什么、不会修什么。
+docs: /docs/concepts/architecture/self-healing/

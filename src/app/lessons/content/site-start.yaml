@@ -1,0 +1,114 @@
+id: site-start
+title:
+  en: Start your site
+  zh-CN: 启动你的网站
+about:
+  en: Put your own words in a pod, and see them in the browser.
+  zh-CN: 把你自己的话放进 Pod，再到浏览器里看到它。
+site: none
+cluster: { behaviorVersion: 12, nodes: 2 }
+view: flow
+quiet: true
+componentNames: false
+nodeDetails: []
+
+files:
+  - name: site.yaml
+    text: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: site
+      spec:
+        containers:
+          - name: site
+            image: hashicorp/http-echo:1.0
+            env:
+              - name: ECHO_TEXT
+                value: {{words}}
+
+tasks:
+  - title: { en: What will your site say?, zh-CN: 你的网站要说什么？ }
+    ask:
+      en: This site is yours for the whole course. Write its name or motto after `value:`, in the last line. Then apply the file.
+      zh-CN: 这个网站会陪你学完整门课。在最后一行的 `value:` 后面写上它的名字或口号，然后应用文件。
+    wanted:
+      en: A pod runs with your words.
+      zh-CN: 有一个 Pod 带着你的话运行起来。
+    hints:
+      - text:
+          en: 'Keep the space after `value:`. If your words have a colon, or are only a number, put them in quotes: `value: "Open: 9 to 5"`.'
+          zh-CN: '`value:` 后面的空格要保留。如果你的话里有英文冒号，或者只是一个数字，请加上英文引号：`value: "Open: 9 to 5"`。'
+    goal:
+      objects: { kind: pod, name: site, where: { 'spec.containers[0].env[name=ECHO_TEXT].value': { matches: '\S' }, status.phase: Running } }
+    solution:
+      apply: site.yaml
+    alternatives:
+      - apply: site.yaml
+        set: { Pod/site: { 'spec.containers[0].env[0].value': 欢迎来到我的小店 } }
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Pod/site: { 'spec.containers[0].env[0].value': 42 } } }
+      - actions: { apply: site.yaml, set: { Pod/site: { metadata.name: my-shop } } }
+    learned:
+      en: The **API server** stored your pod, and the **scheduler** picked a node. There the **kubelet** fetched the packed program, its **image**, and started it.
+      zh-CN: '**API 服务器**存下了你的 Pod，**调度器**挑了一个节点。那里的 **kubelet** 取来打包好的程序，也就是**镜像**，把它启动了。'
+
+  - title: { en: Where does it listen?, zh-CN: 它在哪里等访客？ }
+    ask:
+      en: 'A server waits for visitors at a number, its **port**. Ask the cluster with **kubectl** what yours has printed: `kubectl logs site`'
+      zh-CN: 服务器守在一个编号上等访客，这个编号叫**端口**。用 **kubectl** 问问集群，你的网站打印了什么：`kubectl logs site`
+    wanted:
+      en: Enter your site’s port.
+      zh-CN: 填上你的网站的端口。
+    hints:
+      - text:
+          en: The port is the number after the last colon.
+          zh-CN: 最后一个冒号后面的数字就是端口。
+    goal:
+      answer: { is: [5678, ':5678'] }
+    solution:
+      run: kubectl logs site
+    learned:
+      en: What a program prints is its **log**.
+      zh-CN: 程序打印的内容叫**日志**。
+
+  - title: { en: Be its first visitor, zh-CN: 做它的第一位访客 }
+    ask:
+      en: 'Open a tunnel from your computer, with that number as PORT: `$ kubectl port-forward site 8080:PORT` Then visit `open http://localhost:8080`'
+      zh-CN: 从你的电脑开一条隧道，把 PORT 换成刚才的数字：`$ kubectl port-forward site 8080:PORT` 然后访问 `open http://localhost:8080`
+    view: cluster
+    wanted:
+      en: Your words are in the browser.
+      zh-CN: 浏览器里出现你写的话。
+    hints:
+      - text:
+          en: 'The command keeps running while the tunnel is open. If it has the wrong port, end it with Ctrl+C.'
+          zh-CN: 隧道开着时，命令会一直运行。端口写错了，就按 Ctrl+C 结束它。
+      - text:
+          en: Type `$ kubectl port-forward site 8080:5678` and then click the address.
+          zh-CN: 输入 `$ kubectl port-forward site 8080:5678`，再点击上面的地址。
+    steps:
+      - text: { en: Open the tunnel, zh-CN: 打开隧道 }
+        goal:
+          ran: { command: 'port-forward .*site.* \d*:?5678', output: { contains: Forwarding from } }
+      - text: { en: Visit it, zh-CN: 访问网站 }
+        entries: [1]
+    goal:
+      visited: { url: 'localhost|127\.0\.0\.1', page: { matches: '\S' } }
+    solution:
+      - run: kubectl port-forward site 8080:5678
+      - visit: http://localhost:8080/
+    nearMisses:
+      - actions: { visit: 'http://localhost:8080/' }
+      - actions: [{ run: 'kubectl port-forward site 8080:80' }, { visit: 'http://localhost:8080/' }]
+    learned:
+      en: Your site runs on Kubernetes. So far, only you can reach it.
+      zh-CN: 你的网站运行在 Kubernetes 上了。不过眼下只有你自己能访问。
+
+debrief:
+  en: A **manifest**, written in **YAML**, says what you want. Kubernetes finds a node and runs it.
+  zh-CN: 你用 **YAML** 写一份**清单**，说明想要什么。Kubernetes 就找一个节点把它运行起来。
+ability:
+  en: Start a pod, and read its log.
+  zh-CN: 启动一个 Pod，并查看它的日志。
+docs: /docs/concepts/overview/
