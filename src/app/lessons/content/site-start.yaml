@@ -48,7 +48,7 @@ tasks:
         set: { Pod/site: { 'spec.containers[0].env[0].value': 欢迎来到我的小店 } }
     nearMisses:
       - actions: { apply: site.yaml, set: { Pod/site: { 'spec.containers[0].env[0].value': 42 } } }
-      - actions: { apply: site.yaml, set: { Pod/site: { metadata.name: my-shop } } }
+      - actions: { apply: site.yaml, replace: [{ from: 'name: site', to: 'name: my-shop' }] }
     learned:
       en: The **API server** stored your pod, and the **scheduler** picked a node. There the **kubelet** fetched the packed program, its **image**, and started it.
       zh-CN: '**API 服务器**存下了你的 Pod，**调度器**挑了一个节点。那里的 **kubelet** 取来打包好的程序，也就是**镜像**，把它启动了。'
