@@ -47,6 +47,7 @@ export type ReasonCode =
   | 'modified'
   | 'fieldConflict'
   | 'unknownField'
+  | 'podContainers'
   | 'podImmutable'
   | 'immutable'
   | 'probeWithoutAction'

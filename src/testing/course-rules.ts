@@ -15,7 +15,7 @@ const buttonsIn = ({ en }: Text): readonly string[] => codeIn(en).filter((code) 
 
 function isOffered(act: Act, buttons: readonly string[]): boolean {
   if ('input' in act) return true;
-  if ('apply' in act) return act.text === undefined && act.changes === undefined;
+  if ('apply' in act) return act.text === undefined && act.changes === undefined && act.edits === undefined;
   // The student has to write these files.
   if (act.files) return false;
   const words = JSON.stringify(splitCommand(act.command));
@@ -87,10 +87,11 @@ export function unshownCommands(lessons: readonly Lesson[]): readonly string[] {
   );
 }
 
-/** Counts the actions of a solution that change the cluster, and the answer. */
+/** Counts the actions of a solution that change the cluster, and the answer. A seat's panel follows its moves itself. */
 function changesIn({ solution, goal }: ActionTask): number {
   const isChange = (act: Act): boolean => !('command' in act) || !mayBeLook(inputOf(act, []));
-  return solution.filter(isChange).length + Number(hasCondition(goal, 'answer'));
+  const isSeatMove = (act: Act): boolean => 'input' in act && act.input.type === 'seat';
+  return solution.filter((act) => isChange(act) && !isSeatMove(act)).length + Number(hasCondition(goal, 'answer'));
 }
 
 const WANTED_COLUMNS = 120;

@@ -10,7 +10,7 @@ import { type TaskContext, contextOf } from '#app/lessons/goals/check.ts';
 import { type ActionTask, type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import type { TaskPlayback } from '#app/lessons/playback-rules.ts';
 import { type ClusterDriver, returnTo, settle } from '#app/state/driver.ts';
-import { asTyped } from '#app/lessons/run/play.ts';
+import { asTyped, inputsWithEvents } from '#app/lessons/run/play.ts';
 import { withFieldValue } from '#app/scenes/findings/fields.ts';
 import type { Finding } from '#protocol/diagnosis.ts';
 import type { UserInput } from '#protocol/index.ts';
@@ -129,5 +129,16 @@ async function slipProblems(run: Run, seed: number): Promise<readonly string[]> 
 
 /** Tries harmless commands and a slip, and returns to the start of the task. */
 export async function findFeedbackProblems(run: Run, seed: number): Promise<readonly string[]> {
-  return [...(await findBlamedSteps(run, contextIn(run), seed)), ...(await slipProblems(run, seed))];
+  const { lesson, at, task, driver } = run;
+  const inputs = inputsWithEvents(lesson, at, task);
+  const openingEvents = inputs[0]?.event ? inputs.filter(({ event }) => event) : [];
+  const start = openingEvents.length > 0 ? await driver.save() : undefined;
+  for (const input of openingEvents) {
+    await driver.update({ type: 'input', input });
+    await settle(driver);
+  }
+
+  const problems = [...(await findBlamedSteps(run, contextIn(run), seed)), ...(await slipProblems(run, seed))];
+  if (start) await returnTo(start, driver);
+  return problems;
 }

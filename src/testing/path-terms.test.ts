@@ -49,14 +49,14 @@ test('the walk covers every core lesson in order, between its topic’s answer a
   expect(lessons.filter((id) => CHECK_LESSON_IDS.includes(id))).toEqual(CHECK_LESSON_IDS);
 
   const names = places.map(placeName);
-  expect(names[names.indexOf('first-pod, task 1') - 1]).toBe('what-is-kubernetes, stop answer');
-  expect(names[names.indexOf('first-pod, task end') + 1]).toBe('what-is-kubernetes, stop quiz');
+  expect(names[names.indexOf('site-start, task 1') - 1]).toBe('what-is-kubernetes, stop answer');
+  expect(names[names.indexOf('site-start, task end') + 1]).toBe('what-is-kubernetes, stop quiz');
 });
 
 test('a text on screen is judged by its place on the path', () => {
   const text = 'The scheduler picks a node';
-  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'first-pod', task: 1 }, 'action'), 'en')).toEqual(['scheduler']);
-  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'first-pod', task: 1 }, 'result'), 'en')).toEqual([]);
+  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'site-start', task: 1 }, 'action'), 'en')).toEqual(['scheduler']);
+  expect(unexplainedTerms(text, termsKnownAt({ lesson: 'site-start', task: 1 }, 'result'), 'en')).toEqual([]);
 });
 
 test('no text of the core path shows a term before it is introduced', () => {
@@ -66,7 +66,7 @@ test('no text of the core path shows a term before it is introduced', () => {
 test('the first five topics introduce what a Deployment and a Service need', () => {
   const needed =
     'cluster, node, pod, container, image, kubectl, manifest, API server, scheduler, kubelet, controller, Deployment, ReplicaSet, replica, label, selector, Service, NodePort';
-  const known = termsKnownAt({ lesson: 'pods-come-back', task: 'end' });
+  const known = termsKnownAt({ lesson: 'site-healing', task: 'end' });
   for (const language of LANGUAGES) expect([...known[language]]).toEqual(expect.arrayContaining(needed.split(', ')));
 });
 

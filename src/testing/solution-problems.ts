@@ -1,10 +1,9 @@
 // Plays a task's solution once, and checks its goal, captions, outcomes, verdicts and notes in that one run.
-import { solutionInputs } from '#app/lessons/feedback/actions.ts';
 import { findOwnChanges } from '#app/lessons/feedback/own-changes.ts';
 import { observeInputs, rightAnswer } from '#app/lessons/goals/check.ts';
 import { checkTask } from '#app/lessons/goals/checklist.ts';
 import type { Task } from '#app/lessons/lesson.ts';
-import { asTyped } from '#app/lessons/run/play.ts';
+import { asTyped, inputsWithEvents } from '#app/lessons/run/play.ts';
 import type { StoryFrame } from '#protocol/index.ts';
 import { isExercise } from './course-rules.ts';
 import { checkingOutcomes } from './diagnosis/red-outcomes.ts';
@@ -73,10 +72,10 @@ export async function playSolution(run: Run): Promise<PlayedSolution> {
   if (ticks().includes(true)) problems.push(`step ${ticks().indexOf(true) + 1} is ticked at the start`);
 
   const actions: PlayedAction[] = (await modes.playing.startsByItself()) ? [await modes.play(undefined)] : [];
-  const inputs = solutionInputs(lesson, at);
+  const inputs = inputsWithEvents(lesson, at, task);
   for (const [index, input] of inputs.entries()) {
-    actions.push(await modes.play(await asTyped(input, driver), index < inputs.length - 1));
-    problems.push(...(await verdictProblems(run, modes, index + 1)));
+    actions.push(await modes.play(input.event ? input : await asTyped(input, driver), index < inputs.length - 1));
+    if (!input.event) problems.push(...(await verdictProblems(run, modes, index + 1)));
   }
   if (actions.some(({ isEndless }) => isEndless)) problems.push('playback does not stop');
   if (actions.at(-1)?.isStalled) problems.push('playback stops before the goal is reached');

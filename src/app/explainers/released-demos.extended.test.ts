@@ -26,7 +26,8 @@ type Verdicts = (now: Played, before: readonly PodSummary[]) => readonly boolean
 
 const names = (pods: readonly PodSummary[] = []): readonly string[] => pods.map(({ name }) => name).toSorted();
 const running = (pods: readonly PodSummary[]): readonly PodSummary[] => pods.filter(({ phase }) => phase === 'Running');
-const servers = ({ pods }: Played): readonly PodSummary[] => pods.filter(({ workload }) => ['default/web', 'default/site'].includes(workload));
+const servers = ({ pods }: Played): readonly PodSummary[] =>
+  pods.filter(({ workload }) => ['default/web', 'default/site'].includes(workload));
 const nodes = ({ pods }: Played): ReadonlySet<string> => new Set(pods.map(({ node }) => node));
 const codes = ({ steps }: Played): readonly string[] => steps.map(({ frame }) => frame.caption.code);
 const nodeOf = ({ pods }: Played, name: string): string | undefined => pods.find((pod) => pod.name === name)?.node;

@@ -65,13 +65,13 @@ test('a question can keep the order of its options', () => {
 
 test('the core path follows the course from its entry', () => {
   expect(CORE_PATH).toEqual(LESSON_IDS.filter((id) => CORE_PATH.includes(id)));
-  expect([CORE_PATH[0], LESSON_IDS[0]]).toEqual(['first-pod', 'first-pod']);
+  expect([CORE_PATH[0], LESSON_IDS[0]]).toEqual(['site-start', 'site-start']);
 });
 
 test('the core path shows each command and flag before a task needs it', () => {
   const core = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
   expect(unshownCommands(core)).toEqual([]);
-  expect(unshownCommands(core.filter(({ id }) => id !== 'first-pod'))).toContainEqual('site-pod, task 3: kubectl delete');
+  expect(unshownCommands(core.filter(({ id }) => id !== 'site-pod'))).toContainEqual('site-service, task 2: kubectl exec');
 });
 
 test.each(CORE_PATH.slice(0, 4))('%s has a quiet picture, and a task in which the student writes something', (id) => {
@@ -80,13 +80,13 @@ test.each(CORE_PATH.slice(0, 4))('%s has a quiet picture, and a task in which th
   expect(tasks.slice(0, 2).every(isClickable)).toBe(false);
 });
 
-test.each(['site-deployment', 'site-service'])('%s is among the first five lessons, and ends with a file written from nothing', (id) => {
-  const { files, tasks } = builtInLesson(id)!;
-  const last = tasks.at(-1);
-  const applied = last?.kind === 'deed' ? last.solution.flatMap((act) => ('apply' in act ? act.apply : [])) : [];
-
-  expect(CORE_PATH.slice(0, 5)).toContain(id);
-  expect(files.filter(({ name }) => applied.includes(name)).map(({ text }) => text)).toEqual(['']);
+test.each([
+  ['site-deployment', ['scheduler', 'kubelet']],
+  ['site-healing', ['controller', 'controller']],
+])('%s is practised in the seats', (id, parts) => {
+  const acts = builtInLesson(id)!.tasks.flatMap((task) => (task.kind === 'deed' ? task.solution : []));
+  const inputs = acts.flatMap((act) => ('input' in act ? act.input : []));
+  expect(inputs.flatMap((input) => (input.type === 'seat' && input.action.type === 'take' ? input.action.parts : []))).toEqual(parts);
 });
 
 test('containers-and-vms is short, and asks a question before each of its commands', () => {

@@ -270,8 +270,8 @@ stops:
           - run: kubectl scale deployment site --replicas=5
         subject: [kube-scheduler]
         says:
-          en: The two pods exist, but they stay Pending without a node.
-          zh-CN: 两个 Pod 创建出来了，但分不到节点，一直处于 Pending。
+          en: The two pods exist, but they get no node.
+          zh-CN: 两个 Pod 创建出来了，却分不到节点。
         goal:
           objects: { kind: pods, count: 2, where: { spec.nodeName: { exists: false } } }
       - label: { en: No controllers, zh-CN: 停掉控制器 }

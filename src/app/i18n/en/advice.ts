@@ -99,6 +99,7 @@ export default {
   nextStep: {
     changedByOther:
       'The change was refused, because {{manager}} has set {{path}} since. To overwrite that, add --force-conflicts to the command.',
+    podContainers: 'A pod that exists cannot gain or lose a container. Delete the pod, and apply the file again.',
     immutableObject: 'This field is immutable once the object is created. Delete the object and apply it again, or use a different name.',
     noObject: 'kubectl found no object of that kind named {{what}}. Check the name, the kind and the namespace.',
     exists:

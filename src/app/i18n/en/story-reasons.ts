@@ -25,6 +25,7 @@ export default {
   fieldConflict: 'another tool has changed a field that it sets, and only --force-conflicts overwrites that',
   quantity: 'an amount is not written as a number with a known unit, such as 1Gi or 500m',
   unknownField: 'there is no field {{fieldKey}} in that place',
+  podContainers: 'an existing pod cannot gain or lose a container',
   podImmutable: 'most fields of an existing pod cannot be changed',
   immutable: '{{fieldWords}} cannot be changed in this way after creation',
   probeWithoutAction: 'the {{field}} needs httpGet, tcpSocket, grpc or exec',

@@ -91,6 +91,7 @@ export default {
   },
   nextStep: {
     changedByOther: '这次修改被拒绝了，因为 {{path}} 后来被 {{manager}} 改过。要覆盖那次改动，请在命令末尾加上 --force-conflicts。',
+    podContainers: '已经存在的 Pod 不能增减容器。请先删除这个 Pod，再重新应用文件。',
     immutableObject: '这个字段在对象创建后不能再改。请删除对象后重新应用，或换一个名称。',
     noObject: 'kubectl 在这种资源里找不到名为 {{what}} 的对象。请检查名字、资源类型和命名空间。',
     exists: '{{what}} 已经存在，不能重复创建。可以直接修改它，或者先用“kubectl delete 类型 {{what}}”删除，再创建。',

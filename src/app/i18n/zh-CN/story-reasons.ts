@@ -24,6 +24,7 @@ export default {
   fieldConflict: '它要设置的字段被别的工具改过，加上 --force-conflicts 才会覆盖',
   quantity: '有一个数量的写法不对，应当是数字加已知的单位，如 1Gi 或 500m',
   unknownField: '这个位置没有 {{fieldKey}} 字段',
+  podContainers: '已有的 Pod 不能增减容器',
   podImmutable: '已有 Pod 的大多数字段不能修改',
   immutable: '创建之后不能这样修改 {{fieldWords}}',
   probeWithoutAction: '{{field}} 需要 httpGet、tcpSocket、grpc 或 exec 中的一个',

@@ -31,9 +31,9 @@ tasks:
     goal:
       ran: { command: '(curl|wget).*10\.244\.\d+\.\d+:5678', exitCode: 0 }
     solution:
-      run: kubectl exec visitor -- curl 10.244.1.91:5678
+      run: kubectl exec visitor -- curl 10.244.2.91:5678
     nearMisses:
-      - actions: { run: kubectl exec visitor -- curl 10.244.1.91 }
+      - actions: { run: kubectl exec visitor -- curl 10.244.2.91 }
       - actions: { run: 'kubectl exec visitor -- curl localhost:5678' }
     learned:
       en: Any pod can reach another by its IP address.

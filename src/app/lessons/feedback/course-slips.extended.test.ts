@@ -217,3 +217,13 @@ test('a missing separator that kubectl accepts is the cause in a checklist, and 
 
   expect(await act({ apply: name, text: text.replace('---\n', '') })).toMatchObject(because('---'));
 });
+
+test('a right file is refused because its pod has been started without the helper, and the verdict says so', async () => {
+  const { act } = await openTask('check-pod', 1);
+  const withHelper = edited('forum.yaml', 'nginx:1.27\n', 'nginx:1.27\n    - name: cache\n      image: redis:7\n');
+
+  expect(await act({ apply: 'forum.yaml' })).toMatchObject({ cause: { kind: expect.any(String) } });
+  expect(await act(withHelper)).toMatchObject(because('cannot gain or lose a container'));
+  await act('kubectl delete pod forum');
+  expect(await act(withHelper)).toBe('solved');
+});

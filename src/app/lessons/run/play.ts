@@ -54,6 +54,12 @@ export async function asTyped(input: UserInput, driver: ClusterDriver): Promise<
   return input.type === 'kubectl' && !(await driver.query({ ...input, type: 'look' })).changes ? { ...input, looks: true } : input;
 }
 
+/** Returns the inputs of a task's solution and of its events, in the order in which they are given. */
+export function inputsWithEvents(lesson: Lesson, at: number, task: ActionTask): readonly UserInput[] {
+  const events = eventActsOf(task).map((act) => inputOf(act, filesBefore(lesson, at)));
+  return task.tryAgain === 'changes' ? [...solutionInputs(lesson, at), ...events] : [...events, ...solutionInputs(lesson, at)];
+}
+
 async function playActionTask(
   lesson: Lesson,
   task: ActionTask,
@@ -65,8 +71,7 @@ async function playActionTask(
   const rules = new TaskPlayback(lesson, at, driver, context);
   const isEarly = (await checkTask(task, driver, context())).holds;
   const acts = (await rules.startsByItself()) ? [await playUntilStop(undefined, true, rules, driver)] : [];
-  const events = eventActsOf(task).map((act) => inputOf(act, filesBefore(lesson, at)));
-  const solution = task.tryAgain === 'changes' ? [...solutionInputs(lesson, at), ...events] : [...events, ...solutionInputs(lesson, at)];
+  const solution = inputsWithEvents(lesson, at, task);
   for (const [index, given] of solution.entries()) {
     const input = given.event ? given : await asTyped(given, driver);
     await driver.update({ type: 'input', input });

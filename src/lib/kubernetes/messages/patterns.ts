@@ -39,6 +39,7 @@ export const CLUSTER_PATTERNS = [
   pattern('modified', /the object has been modified/),
   pattern('fieldConflict', /Apply failed with \d+ conflict/),
   pattern('unknownField', /unknown field "([^"]+)"/, 'field'),
+  pattern('podContainers', /pod updates may not add or remove containers/),
   pattern('podImmutable', /pod updates may not change fields/),
   pattern('immutable', /is invalid:[\s*[]*([\w.[\]/-]+): [^\n]*(?:immutable|updates to statefulset spec|may not change)/, 'field'),
   pattern('probeWithoutAction', /is invalid:[\s*[]*[\w.[\]/-]+\.(\w+Probe): Required value: must specify a handler/, 'field'),
