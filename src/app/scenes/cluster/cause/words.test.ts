@@ -10,7 +10,7 @@ const byKubelet = (deed: ClusterCause['deed'], detail?: ClusterCause['detail']):
   deed,
   detail,
   tone: 'now',
-  target: { type: 'pod', key: 'default/site', uid: '1' },
+  target: { type: 'pod', key: 'default/site', uid: '1', workload: 'default/site' },
   route: [{ type: 'kubelet', node: 'node-1' }],
   messageIds: [],
 });
