@@ -1,13 +1,16 @@
 /** Finishes a lesson as a student who presses only the main button, writes what the task asks for, and chooses answers. */
 import type { Locator, Page } from '@playwright/test';
+import { eventActsOf } from '#app/lessons/events/events.ts';
 import { conditionsOf } from '#app/lessons/goals/goal.ts';
 import { type ActionTask, type Choice, type Lesson, type Task, filesAfter, filesBefore, writtenFiles } from '#app/lessons/lesson.ts';
 import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
-import type { FileText } from '#protocol/index.ts';
+import type { FileText, UserInput } from '#protocol/index.ts';
 import { expect } from './support.ts';
-import { writeFile } from './world.ts';
+import { moved, writeFile } from './world.ts';
 
 const LINES_MIN = 15;
+/** A task's events may take minutes of the cluster's time. */
+const LONG_PLAYBACK_MS = 180_000;
 
 /** Measures the screen. It runs in the page. A button is prominent if it is the main one, or is filled like a primary one. */
 function measure() {
@@ -102,6 +105,43 @@ export class Student {
     await this.expectRoom();
   }
 
+  private async waitForRest(): Promise<void> {
+    await expect(this.page.getByTestId('play')).not.toContainText('Pause', { timeout: LONG_PLAYBACK_MS });
+  }
+
+  /** Takes the seat, makes the solution's moves and leaves. */
+  private async playSeat({ solution }: ActionTask): Promise<void> {
+    await this.press('lesson-take-seat');
+    const panel = this.page.getByTestId('seat-panel');
+
+    for (const act of solution.slice(1, -1)) {
+      const move = 'input' in act && act.input.type === 'seat' ? act.input.action : undefined;
+      await panel.waitFor();
+      await this.waitForRest();
+      if (!move || (await panel.getAttribute('data-over')) === 'true') continue;
+
+      await moved(this.page, () => panel.locator(`[data-move=${move.type === 'bind' ? move.node : move.type}]`).click());
+    }
+    await this.page.locator('[data-testid=seat-panel][data-over=true]').getByTestId('seat-leave').click();
+  }
+
+  private async give(input: UserInput, task: Task): Promise<void> {
+    if (input.type === 'seat' && task.kind === 'deed') return this.playSeat(task);
+    if (input.type !== 'visit') return this.press('lesson-visitors');
+
+    await this.press('lesson-browse');
+    await this.page.getByTestId('browser-address').fill(input.url);
+    await this.page.keyboard.press('Enter');
+  }
+
+  /** Waits for the events that come before the student acts. */
+  private async waitForEvents(task: Task): Promise<void> {
+    if (task.kind !== 'deed' || task.tryAgain === 'changes' || eventActsOf(task).length === 0) return;
+
+    const acting = this.main('lesson-type', 'lesson-open-file', 'lesson-apply', 'lesson-run', 'apply', 'build-image', 'lesson-next');
+    await acting.waitFor({ timeout: LONG_PLAYBACK_MS });
+  }
+
   private async perform(action: TaskAction, task: Task, files: readonly FileText[]): Promise<void> {
     const written = action.act ? writtenFiles(action.act, files) : [];
     // A build also carries the edits of earlier tasks.
@@ -116,7 +156,7 @@ export class Student {
       case 'open':
         return this.press('lesson-open');
       case 'input':
-        return this.press('lesson-visitors');
+        return this.give(action.input, task);
       case 'type':
         await this.press('lesson-type');
         return this.type(action.command);
@@ -143,6 +183,8 @@ export class Student {
     await this.page.locator('[data-main]').waitFor();
     await this.predict(task, true);
     if (await this.main('lesson-trials').isVisible()) await this.press('lesson-trials');
+
+    await this.waitForEvents(task);
 
     let files = filesBefore(this.lesson, this.lesson.tasks.indexOf(task));
     for (const action of taskActions(task, this.lesson)) {

@@ -2,7 +2,11 @@
 import type { Page } from '@playwright/test';
 import { type Question, paragraphsOf } from '#app/explainers/explainer.ts';
 import { plainText } from '#app/explainers/markup.ts';
-import { checkLessonId } from '#app/lessons/content/course.ts';
+import { CORE_PATH, checkLessonId } from '#app/lessons/content/course.ts';
+import { type Lesson, withStart } from '#app/lessons/lesson.ts';
+import { enterSite } from '#app/lessons/site/entry.ts';
+import { DEFAULT_CHOICES, type SiteChoices } from '#app/lessons/site/site.ts';
+import { type StoredSite, checkStoredSite } from '#app/lessons/site/store.ts';
 import { readCases, readExplainer } from '../tools/explainer-files.ts';
 import { expectStop, isBeforeEnd } from './explainer-stops.ts';
 import { Student } from './main-buttons.ts';
@@ -39,10 +43,26 @@ export async function read(page: Page, topic: string, way: 'button' | 'touch' = 
   return touches;
 }
 
-export async function practise(page: Page, id: string): Promise<void> {
-  const lesson = readLesson(id);
+export async function storedSiteOf(page: Page): Promise<StoredSite> {
+  return checkStoredSite(JSON.parse(await page.evaluate(() => localStorage.getItem('wheelhouse.lessons.site') ?? '{}')));
+}
+
+/** Returns a lesson with the student's site. Its solutions write `choices` where the student is first asked for their words or port. */
+export async function lessonOnSite(page: Page, id: string, choices: SiteChoices): Promise<Lesson> {
+  const standard = readLesson(id);
+  const lesson = enterSite(standard, await storedSiteOf(page), new Set())?.lesson ?? standard;
+  const start = lesson.site?.start;
+  if (id !== CORE_PATH[0])
+    return start && lesson.site?.stage === 'deployment' ? withStart(lesson, { ...start, nodePort: choices.nodePort }) : lesson;
+
+  const writing = { apply: 'site.yaml', edits: { set: { 'Pod/site': { 'spec.containers[0].env[0].value': choices.words } } } };
+  return { ...lesson, tasks: lesson.tasks.map((task, at) => (at === 0 ? { ...task, solution: [writing] } : task)) };
+}
+
+export async function practise(page: Page, id: string, choices = DEFAULT_CHOICES): Promise<void> {
+  await expect(page.getByTestId('lesson-title')).toHaveText(readLesson(id).title.en);
+  const lesson = await lessonOnSite(page, id, choices);
   const student = new Student(page, lesson);
-  await expect(page.getByTestId('lesson-title')).toHaveText(lesson.title.en);
 
   for (const [at, task] of lesson.tasks.entries()) {
     const checkPicture = () => expectIntroducedTerms(page, { lesson: id, task: at + 1 });

@@ -45,15 +45,19 @@ function headingOf(files: readonly FileText[]): string | undefined {
 
 const WORDS_MAX = 500;
 
-function choicesOf(lesson: Lesson, live: ReadonlyMap<string, unknown>, files: readonly FileText[]): SiteChoices {
+/** The cluster's objects decide. The manifest has the choices of those that the student has deleted. */
+function choicesOf(lesson: Lesson, live: ReadonlyMap<string, unknown>, manifest: string, files: readonly FileText[]): SiteChoices {
   const start = lesson.site?.start ?? DEFAULT_CHOICES;
-  const liveValues = (choice: keyof SiteChoices): readonly unknown[] =>
-    CHOICE_FIELDS.filter((field) => field.choice === choice).map(({ object, path }) => valueAt(live.get(object), path));
+  const written = new Map(readManifest(manifest).map(({ key, value }) => [key, value]));
+  const chosen = (choice: keyof SiteChoices): readonly unknown[] => {
+    const fields = CHOICE_FIELDS.filter((field) => field.choice === choice);
+    return [live, written].flatMap((objects) => fields.map(({ object, path }) => valueAt(objects.get(object), path)));
+  };
 
   const heading = headingOf(files);
-  const candidates = [...(heading === headingOf(lesson.files) ? [] : [heading]), ...liveValues('words')];
+  const candidates = [...(heading === headingOf(lesson.files) ? [] : [heading]), ...chosen('words')];
   const words = candidates.filter((value) => typeof value === 'string').find((text) => text.trim() !== '' && text.length <= WORDS_MAX);
-  return { words: words ?? start.words, nodePort: liveValues('nodePort').find((value) => typeof value === 'number') ?? start.nodePort };
+  return { words: words ?? start.words, nodePort: chosen('nodePort').find((value) => typeof value === 'number') ?? start.nodePort };
 }
 
 /** The API server fills in `resources: {}` and `type: ClusterIP`. */
@@ -96,8 +100,8 @@ export async function readLeftSite(work: SiteWork, cluster: Pick<ClusterDriver, 
     return file ? { name, text: file.text } : [];
   });
 
-  const choices = choicesOf(lesson, live, sources);
   const manifest = manifestOf(work);
+  const choices = choicesOf(lesson, live, manifest ?? '', sources);
   const manifests = manifest === undefined ? [] : [{ name: MANIFEST, text: withLiveFields(manifest, live, choices) }];
   return checkSite({ ...choices, files: [...manifests, ...sources] });
 }

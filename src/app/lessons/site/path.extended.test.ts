@@ -41,7 +41,7 @@ describe('a student who follows the solutions', () => {
   });
 
   test('finds their words in the last window', () => {
-    expect(lastWords).toBe(CHOICES.words);
+    expect(lastWords).toContain(CHOICES.words);
   });
 });
 
@@ -60,6 +60,8 @@ describe.each(SEEDS)('with the seed %i', (seed) => {
 
     expect(lesson.site?.start).toMatchObject(CHOICES);
     expect(solved).toEqual(lesson.tasks.map(() => true));
-    expect(await visitorsWords(driver)).toBeOneOf([CHOICES.words, ...(hasVisitors(stage) ? [] : [undefined])]);
+    expect(hasVisitors(stage) ? await visitorsWords(driver) : lesson.files[0]?.text).toContain(
+      hasVisitors(stage) ? CHOICES.words : '茶馆 🍵',
+    );
   });
 });

@@ -1,0 +1,77 @@
+import type { Page } from '@playwright/test';
+import { clickControl } from './controls.ts';
+import { expectStop } from './explainer-stops.ts';
+import { downloadWith, handIn } from './homework.ts';
+import { steps, test } from './journey.ts';
+import { Student } from './main-buttons.ts';
+import { lessonOnSite, storedSiteOf } from './path-steps.ts';
+import { clearStorage, expect, expectAccessible } from './support.ts';
+import { openLessonAt, setSpeed } from './world.ts';
+
+const CHOICES = { words: `Ada's "茶": <b>$5 🍵`, nodePort: 31_234 };
+
+const expectWordsIn = (page: Page, testId: string, words = CHOICES.words) =>
+  expect(page.getByTestId(testId).getByTestId('visitor-window')).toHaveAttribute('title', new RegExp(words.replace('$', '\\$')));
+
+async function finishFirstTask(page: Page, id: string) {
+  await openLessonAt(page, `?lesson=${id}&lang=en`);
+  await setSpeed(page, 'beats 256');
+  const lesson = await lessonOnSite(page, id, CHOICES);
+  await new Student(page, lesson).finishTask(lesson.tasks[0]!);
+}
+
+test(
+  'a student’s site',
+  steps({
+    'its words and port go into a later lesson, for which they are given what it needs': async (page) => {
+      await finishFirstTask(page, 'site-start');
+      await finishFirstTask(page, 'site-service');
+      await expect(page.getByText('This topic needs your site in a Deployment')).toBeVisible();
+      await expect.poll(async () => (await storedSiteOf(page)).choices).toEqual(CHOICES);
+    },
+    'a hand-in is marked from its own start': async (page) => {
+      await page.getByTestId('mark-files').setInputFiles(await handIn(page, 'Ada'));
+      await expect(page.getByTestId('mark-solved')).toHaveText(/^1 \/ /);
+      await page.keyboard.press('Escape');
+    },
+    'its visitors’ window is in sight in every view': async (page) => {
+      await openLessonAt(page, '?lesson=site-healing&lang=en');
+      await expectWordsIn(page, 'panel-stage');
+      await expect(page.getByTestId('visitor-address')).toContainText(':31234');
+
+      await clickControl(page, 'view-tab-scheduling');
+      await expectWordsIn(page, 'site-window');
+      await expectAccessible(page, '[data-testid=site-window]');
+    },
+    'an explainer shows a copy of it': async (page) => {
+      await page.getByTestId('topic-step-read').click();
+      await expectStop(page, 1);
+      await expectWordsIn(page, 'explainer-figure');
+      await page.getByTestId('topic-step-practise').click();
+    },
+    'a link has it, and a progress file takes it to another browser': async (page) => {
+      await page.getByTestId('share').click();
+      const link = await page.getByTestId('share-address').inputValue();
+      await page.keyboard.press('Escape');
+      await page.getByTestId('lessons').click();
+      const progress = await downloadWith(page, 'progress-export');
+      const site = await storedSiteOf(page);
+
+      await clearStorage(page);
+      await page.goto(link);
+      await expect(page.getByTestId('visitor-window')).toHaveAttribute('title', /31234\n.*茶/);
+      await expect(page.getByTestId('monaco-editor')).toContainText('kind: Deployment');
+      expect(await storedSiteOf(page)).toEqual({ left: {} });
+
+      await page.getByTestId('lessons').click();
+      await page.getByTestId('progress-import').setInputFiles(progress);
+      await expect.poll(() => storedSiteOf(page)).toEqual(site);
+    },
+    'the words of release 1.6.0 are taken over': async (page) => {
+      await clearStorage(page);
+      await page.evaluate(() => localStorage.setItem('wheelhouse.lessons.siteWords', '"Open: 9 to 5"'));
+      await openLessonAt(page, '?lesson=site-healing&lang=en');
+      await expectWordsIn(page, 'panel-stage', 'Open: 9 to 5');
+    },
+  }),
+);
