@@ -11,7 +11,7 @@ test('the course page leads with the core path until that is finished', async ({
   await openLessonAt(page, '?lesson=first-pod&lang=en');
   await page.getByTestId('lessons').click();
   await expect(page.getByTestId('course-progress')).toContainText(`0 of ${CORE_PATH.length}`);
-  await expect(page.getByTestId('core-first-pod')).toBeInViewport();
+  await expect(page.getByTestId('core-site-start')).toBeInViewport();
   await expectAccessible(page, '[data-testid=course-core]');
   await page.getByTestId('core-yaml-and-objects').click();
   await expect(page).toHaveURL(/lesson=yaml-and-objects/);

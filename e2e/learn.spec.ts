@@ -50,7 +50,7 @@ hostTest('the static contents page is the same course, and downloads only the st
   page.on('request', (request) => /explain\/.*\.svg$/.test(request.url()) && stills.push(request.url()));
 
   await page.goto(`${host.url()}explain/zh-CN/index.html`);
-  await expect(page.getByTestId('core-first-pod')).toHaveAttribute('href', '../../?lesson=first-pod&lang=zh-CN');
+  await expect(page.getByTestId('core-site-start')).toHaveAttribute('href', '../../?lesson=site-start&lang=zh-CN');
   await expect.poll(() => stills).toContain(`${host.url()}explain/zh-CN/containers.svg`);
   expect(stills).not.toContain(`${host.url()}explain/zh-CN/federation.svg`);
   await expectAccessible(page);

@@ -14,7 +14,6 @@ const expectWordsIn = (page: Page, testId: string, words = CHOICES.words) =>
   expect(page.getByTestId(testId).getByTestId('visitor-window')).toHaveAttribute('title', new RegExp(words.replace('$', '\\$')));
 
 async function finishFirstTask(page: Page, id: string) {
-  await openLessonAt(page, `?lesson=${id}&lang=en`);
   await setSpeed(page, 'beats 256');
   const lesson = await lessonOnSite(page, id, CHOICES);
   await new Student(page, lesson).finishTask(lesson.tasks[0]!);
@@ -24,9 +23,15 @@ test(
   'a student’s site',
   steps({
     'its words and port go into a later lesson, for which they are given what it needs': async (page) => {
+      await openLessonAt(page, '?lesson=site-start&lang=en');
       await finishFirstTask(page, 'site-start');
+
+      await openLessonAt(page, '?lesson=site-service&lang=en');
+      await expect(page.getByTestId('site-note')).toContainText('This topic needs your site in a Deployment');
+      await page.getByTestId('site-show-own').click();
+      await expect(page.getByTestId('monaco-editor')).toContainText('kind: Pod');
+      await page.getByRole('tab', { name: 'site.yaml' }).click();
       await finishFirstTask(page, 'site-service');
-      await expect(page.getByText('This topic needs your site in a Deployment')).toBeVisible();
       await expect.poll(async () => (await storedSiteOf(page)).choices).toEqual(CHOICES);
     },
     'a hand-in is marked from its own start': async (page) => {
@@ -48,6 +53,7 @@ test(
       await expectStop(page, 1);
       await expectWordsIn(page, 'explainer-figure');
       await page.getByTestId('topic-step-practise').click();
+      await expect(page.getByTestId('lesson-take-seat')).toBeVisible();
     },
     'a link has it, and a progress file takes it to another browser': async (page) => {
       await page.getByTestId('share').click();

@@ -125,7 +125,7 @@ test('a static page has its answer at the top, and joins the path at its end', a
   await expect(page.getByTestId('explainer-following')).toHaveAttribute('href', /scheduling\.html$/);
 
   await page.getByTestId('continue').filter({ hasText: 'Practise' }).click();
-  await expect(page).toHaveURL(/lesson=ports-and-selectors/);
+  await expect(page).toHaveURL(/lesson=site-labels/);
   await expectStep(page, 'practise');
 });
 

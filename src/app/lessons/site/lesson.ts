@@ -32,6 +32,8 @@ function editorFiles(site: readonly FileText[], own: readonly FileText[], edits:
   return [...new Map([...edited, ...own].map((file) => [file.name, file])).values()];
 }
 
+const keyOf = (start: SiteStart | undefined): string | undefined => start && JSON.stringify([start.words, start.nodePort, start.files]);
+
 /** Returns the lesson with the stage's standard files. `written` has only the files and the set-up of the lesson's own file. */
 export function siteLessonOf(written: Lesson, { stage, fixed, edits }: SitePlan): Lesson {
   const byStart = new Map<string | undefined, Lesson>();
@@ -52,10 +54,12 @@ export function siteLessonOf(written: Lesson, { stage, fixed, edits }: SitePlan)
   }
 
   function startingFrom(start: SiteStart | undefined): Lesson {
-    const key = start && JSON.stringify([start.words, start.nodePort, start.files]);
+    const key = keyOf(start);
     const lesson = byStart.get(key) ?? create(start);
-    byStart.set(key, lesson);
-    return lesson;
+    // A start and its fitted form give the same lesson.
+    const fitted = byStart.get(keyOf(lesson.site?.start)) ?? lesson;
+    byStart.set(key, fitted).set(keyOf(fitted.site?.start), fitted);
+    return fitted;
   }
 
   return startingFrom(undefined);

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { hostDriver } from '#server/host-driver.ts';
+import type { SiteStart } from '#app/state/clusters/cluster.ts';
 import { checkProgress } from '#app/state/clusters/progress.ts';
 import { settle } from '#app/state/driver.ts';
 import { Marker } from '#app/marking/marker.ts';
+import { wreckedSite } from '#testing/site-path.ts';
 import { CORE_PATH } from '../content/course.ts';
 import { editManifest, readManifest, valueAt } from '../format/manifest-edits.ts';
 import { parseLesson } from '../format/parse.ts';
@@ -16,7 +18,7 @@ import { setUp, solveLesson } from '../run/solve.ts';
 import { lastUsedFiles } from '../run/used-files.ts';
 import { enterSite } from './entry.ts';
 import { readLeftSite } from './left.ts';
-import { DEFAULT_CHOICES, type StageName } from './site.ts';
+import { DEFAULT_CHOICES, STAGE_NAMES, type StageName } from './site.ts';
 import { standardFiles } from './standard.ts';
 import { fitSite } from './start.ts';
 import { type StoredSite, checkStoredSite, mergedSite, withLeftSite } from './store.ts';
@@ -63,7 +65,7 @@ describe('editing a manifest', () => {
 });
 
 describe('fitting a site to a stage', () => {
-  const fit = (site: ReturnType<typeof siteAt>, stage: StageName, fixed = {}) => fitSite(site, { stage, fixed });
+  const fit = (site: SiteStart, stage: StageName, fixed = {}) => fitSite(site, { stage, fixed });
 
   test('keeps comments, free fields and the page', () => {
     const own = siteAt('image', (text) => `# mine\n${text.replace('replicas: 2', 'replicas: 4 # many')}`);
@@ -76,6 +78,19 @@ describe('fitting a site to a stage', () => {
     expect(fit(withReplicas(0), 'service')).toEqual(siteAt('service'));
     expect(fit(withReplicas(4), 'service', { 'Deployment/site': ['spec.replicas'] })).toEqual(siteAt('service'));
     expect(fieldOf(fit(siteAt('release'), 'image'), 'Deployment/site', 'spec.template.spec.containers[0].readinessProbe')).toBeUndefined();
+  });
+
+  test.each(STAGE_NAMES)('any wrecked site fits the stage %s after one fitting', (stage) => {
+    for (let seed = 1; seed <= 5; seed++) {
+      const fitted = fit(wreckedSite(stage, CHOICES, seed), stage);
+      const keysOf = ({ files }: typeof fitted) =>
+        readManifest(files[0]?.text ?? '')
+          .map(({ key }) => key)
+          .toSorted();
+
+      expect(fit(fitted, stage)).toEqual(fitted);
+      expect(keysOf(fitted)).toEqual(keysOf(siteAt(stage)));
+    }
   });
 
   test('gives a page its price back, and replaces a Dockerfile that does something else', () => {

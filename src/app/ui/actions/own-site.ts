@@ -1,6 +1,4 @@
 // Carries the student's site through the lessons of the core path. Importing this module starts keeping it.
-import '../kit/texts/lessons.ts';
-import i18next from 'i18next';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { CORE_PATH } from '#app/lessons/content/course.ts';
 import { usedFiles } from '#app/lessons/run/used-files.ts';
@@ -12,9 +10,7 @@ import { useLesson } from '#app/lessons/state.ts';
 import { storedIds } from '#app/lessons/stored-progress.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { useWorld, world } from '#app/state/store.ts';
-import { notifyUntilRead } from '../kit/notices.ts';
-import { usePreferences } from '../kit/preferences.ts';
-import { addFile, flushEdits, shownFiles, useFiles } from './files/files.ts';
+import { flushEdits, shownFiles, useFiles } from './files/files.ts';
 
 /** Returns the open lesson if it is the student's own work on their site. Homework is not, and a link may hold somebody else's. */
 function openSiteLesson(): Lesson | undefined {
@@ -74,25 +70,4 @@ useFiles.subscribe(({ files }, before) => {
 export async function siteEntryOf(lesson: Lesson): Promise<SiteEntry | undefined> {
   await keepSite().catch(() => undefined);
   return enterSite(lesson, storedSite(), storedIds('finished'));
-}
-
-/** Tells the student that the lesson did not start from their files as they left them, and offers those files. */
-export function announceEntry({ source, need, replaced }: SiteEntry): void {
-  if (source === 'own') return;
-
-  const { language } = usePreferences.getState();
-  const names = replaced.map(({ name }) => name).join(', ');
-  const isUpdated = source === 'updated' && replaced.length > 0;
-  const text = isUpdated
-    ? i18next.t('site.updated', { ns: 'lessons', names })
-    : i18next.t('site.given', { ns: 'lessons', need: need[language] });
-
-  const run = (): void => {
-    for (const file of replaced) addFile(file.name, file.text);
-  };
-  notifyUntilRead({
-    kind: 'done',
-    text,
-    ...(replaced.length > 0 && { action: { label: i18next.t('site.showOwn', { ns: 'lessons' }), run } }),
-  });
 }

@@ -40,6 +40,7 @@ import { filesLoaded } from './files/persistence.ts';
 import { failureText } from './session/failures.ts';
 import { notify, notifyUntilRead } from '../kit/notices.ts';
 import { closeInspector } from './layout.ts';
+import { setSiteEntry } from './site-entry.ts';
 import { lessonFileId, type SavedFile } from '#app/state/files/saved-files.ts';
 
 const fileIdOf = (lesson: Lesson, name: string): string => lessonFileId(lesson.id, name);
@@ -170,6 +171,7 @@ async function startAnew(given: Lesson, assigned: Assigned | undefined): Promise
   // Homework and tests start from the standard site, which is the same for the whole class.
   const entry = given.site && !assigned ? await (await ownSite()).siteEntryOf(given) : undefined;
   const lesson = entry?.lesson ?? withStart(given, undefined);
+  setSiteEntry(entry);
 
   await prepareEditor(lesson, 0, false);
   // A test or an assignment does not begin with the solution of an earlier attempt on screen.
@@ -180,7 +182,6 @@ async function startAnew(given: Lesson, assigned: Assigned | undefined): Promise
     writeStored(earlierAttemptKey(lesson), ids.join('\n') || undefined);
   }
   await beginOrLeave(lesson, assigned);
-  if (entry && useLesson.getState().lesson?.id === lesson.id) (await ownSite()).announceEntry(entry);
 }
 
 /** Starts a lesson at its first task, in a new cluster. If it is open for an assignment, it keeps that assignment and its revision. */

@@ -23,6 +23,7 @@ import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { useWorld } from '#app/state/store.ts';
 import { LessonAim } from './LessonAim.tsx';
 import { LessonHeader } from './LessonHeader.tsx';
+import { SiteNote } from './SiteNote.tsx';
 import { TaskEvents, useTaskEvents } from './TaskEvents.tsx';
 import { useTaskFolding } from './useTaskFolding.ts';
 import { Words } from './Words.tsx';
@@ -173,6 +174,7 @@ function TaskPanel(): React.JSX.Element | null {
     <div className={styles['panel']} data-testid="lesson">
       <LessonHeader lesson={lesson} at={at} reading={reading} onRead={setReading} />
       {at <= 0 && !solved && !lesson.tasks[0]?.title && <LessonAim lesson={lesson} />}
+      {at === 0 && !solved && !hinted && !feedback && !prediction && <SiteNote lesson={lesson} />}
       {reading !== undefined && (
         <div className={styles['task']} aria-live="polite">
           <EarlierTask lesson={lesson} at={at} reading={reading} onClose={() => setReading(undefined)} />

@@ -1,0 +1,32 @@
+// Tells the student that a lesson has not started from their files as they left them, and offers those files.
+import { useTranslation } from 'react-i18next';
+import type { Lesson } from '#app/lessons/lesson.ts';
+import { showFile } from '#app/ui/actions/files/files.ts';
+import { useSiteEntry } from '#app/ui/actions/site-entry.ts';
+import linkStyles from '#app/ui/kit/ExplainerLink.module.css';
+import { usePreferences } from '#app/ui/kit/preferences.ts';
+import styles from './Lessons.module.css';
+
+export function SiteNote({ lesson }: { readonly lesson: Lesson }): React.ReactNode {
+  const { t } = useTranslation('lessons');
+  const language = usePreferences((state) => state.language);
+  const entry = useSiteEntry((state) => state.entry);
+  if (entry?.lesson !== lesson || entry.source === 'own') return null;
+
+  const { source, need, replaced } = entry;
+  const names = replaced.map(({ name }) => name).join(', ');
+  const showReplaced = (): void => {
+    for (const { name, text } of replaced) showFile(name, text);
+  };
+
+  return (
+    <p className={styles['aim']} data-testid="site-note">
+      {source === 'updated' && names ? t('site.updated', { names }) : t('site.given', { need: need[language] })}{' '}
+      {names && (
+        <button type="button" className={linkStyles['link']} data-testid="site-show-own" onClick={showReplaced}>
+          {t('site.showOwn')}
+        </button>
+      )}
+    </p>
+  );
+}
