@@ -109,18 +109,18 @@ test('an explainer opens on what its text describes, a screen reader hears each 
 }) => {
   const [figure, main] = [page.getByTestId('explainer-figure'), page.getByTestId('continue')];
   await page.emulateMedia({ reducedMotion: 'no-preference' });
-  await page.goto('./?explain=survival&lang=en');
+  await page.goto('./?explain=crash-loop&lang=en');
 
   expect(await isBeforeEnd(page, 1)).toBe(false);
-  await expect(placedPods(page)).toHaveCount(2);
+  await expect(placedPods(page)).toHaveCount(1);
 
   const announced = page.getByTestId('explainer-announcement').getByRole('paragraph');
-  await expect(announced).toHaveText(['Step 1 of 6: A shop that works', /^The shop works/]);
+  await expect(announced).toHaveText(['Step 1 of 6: The image does not arrive', /^Each wait is longer/]);
 
   await page.getByTestId('time-handle').press('Home');
   await expect(main).toHaveText('Show me');
   await expect(page.getByTestId('cluster-pod')).toHaveCount(0);
-  await expect(announced).toHaveText(['Step 1 of 6: A shop that works']);
+  await expect(announced).toHaveText(['Step 1 of 6: The image does not arrive']);
 
   await main.click();
   await page.getByTestId('cluster-token').first().waitFor();
@@ -130,5 +130,5 @@ test('an explainer opens on what its text describes, a screen reader hears each 
   await expect(placedPods(page)).not.toHaveCount(0);
 
   await main.click();
-  await expect(announced).toHaveText(['Step 2 of 6: Simulated failures', /^The node of web loses power/]);
+  await expect(announced).toHaveText(['Step 2 of 6: Where is the reason?', /^Where do you find out why/]);
 });

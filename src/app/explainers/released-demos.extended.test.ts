@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import type { Command, LinuxProcess, PodSummary, Query, SavedSession, StoryFrame, Update } from '#protocol/index.ts';
-import type { TrialKind } from '#protocol/trials.ts';
 import { decodeSession, encodeSession } from '#app/state/share.ts';
 import { StoryPlayer, captionFaults, scheduledMs } from '#testing/story.ts';
 import { chaptersOf, textIn } from '#app/scenes/story/chapters.ts';
 import { isAtEnd } from '#app/scenes/story/stops.ts';
+import { sumOf } from '#worker/reading/visitors.ts';
 import type { WorldHost } from '#worker/host.ts';
 import type { WorldClient } from '#app/state/worker-client.ts';
 import { findClosingProblem } from './closing.ts';
@@ -76,8 +76,13 @@ function processes(now: Played, pod: string): readonly LinuxProcess[] {
 const cgroupOf = (now: Played, pod: string) =>
   ask(now, { type: 'nodeInternals', node: nodeOf(now, pod) ?? '' }).linux?.cgroups.find(({ label }) => label === `default/${pod}`);
 
-const trialOf = (now: Played, kind: TrialKind, target: string) => ask(now, { type: 'trials', kinds: [kind], target }).reports[0];
-const database = ({ pods }: Played): readonly PodSummary[] => pods.filter(({ workload }) => workload === 'default/mysql');
+/** Returns the share of the last three minutes' visits that were answered. */
+function servedShare(now: Played): number {
+  const { answered, failed } = sumOf(ask(now, { type: 'traffic' }).visitors[0]?.seconds.slice(-180) ?? []);
+  return answered / (answered + failed);
+}
+
+const uploads = ({ pods }: Played): readonly PodSummary[] => pods.filter(({ workload }) => workload === 'default/uploads');
 
 function threeSpread(now: Played): void {
   expect(running(now.pods)).toHaveLength(3);
@@ -87,12 +92,12 @@ function threeSpread(now: Played): void {
 /** The claims that each chapter's note and answer make about the cluster. */
 const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   survival: [
-    (now) => expect(running(now.pods)).toHaveLength(2),
-    (now) => expect(trialOf(now, 'update', 'web')?.cause?.weakness.code).toBe('noReadinessProbe'),
-    (now) => expect(field(now, 'deployments', 'spec.strategy.type')).toEqual(['Recreate', 'RollingUpdate']),
-    (now) => expect(trialOf(now, 'load', 'web')?.cause?.weakness.code).toBe('noAutoscaler'),
+    (now) => expect([running(now.pods).length, nodes(now).size, failedRequests(now)]).toEqual([2, 2, 0]),
+    (now) => expect(servedShare(now)).toBeCloseTo(2 / 3, 1),
+    (now) => expect(field(now, 'pods', 'spec.nodeName')).toEqual(['node-1', 'node-1', 'node-2', 'node-2']),
+    (now) => expect(servedShare(now)).toBe(1),
     (now) => expect(now.get('events')).toContain('Multi-Attach error'),
-    (now) => expect([running(database(now)).length, field(now, 'pv', 'status.phase')]).toEqual([1, ['Bound']]),
+    (now) => expect([running(uploads(now)).length, field(now, 'pv', 'status.phase')]).toEqual([1, ['Bound']]),
   ],
   flow: [
     (now) => expect([now.pods.length, field(now, 'nodes', 'metadata.name').length]).toEqual([0, 3]),
@@ -125,13 +130,13 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     },
   ],
   'rolling-update': [
-    (now) => expect(field(now, 'endpointslices -l kubernetes.io/service-name=web', 'endpoints[*].addresses[0]')).toHaveLength(3),
+    (now) => expect(field(now, 'endpointslices -l kubernetes.io/service-name=site', 'endpoints[*].addresses[0]')).toHaveLength(3),
     (now) => expect(codes(now)).toEqual(['visitorsSet', 'visitorsAnswered']),
     (now) => expect([field(now, 'replicasets', 'spec.replicas'), now.pods.length, leastReady(now)]).toEqual([['1', '3'], 4, 3]),
     (now) => {
       expect(leastReady(now)).toBe(3);
       expect(now.steps.some(({ pods }) => new Set(running(pods).map(({ version }) => version)).size === 2)).toBe(true);
-      expect(field(now, 'pods', 'spec.containers[0].image')).toEqual(['nginx:1.28', 'nginx:1.28', 'nginx:1.28']);
+      expect(field(now, 'pods', 'spec.containers[0].image')).toEqual(['student/site:v2', 'student/site:v2', 'student/site:v2']);
       expect(field(now, 'replicasets', 'spec.replicas')).toEqual(['0', '3']);
       expect(codes(now).at(-1)).toBe('doneUpdatedLossless');
     },
@@ -140,7 +145,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
       expect(now.get('pods')).toMatch(/ErrImagePull|ImagePullBackOff/);
     },
     (now, earlier) => expect([names(now.pods), leastReady(now)]).toEqual([names(earlier.at(-2)?.pods), 3]),
-    (now) => expect(running(now.pods).map(({ version }) => version)).toEqual(Array(5).fill('1.29')),
+    (now) => expect(running(now.pods).map(({ version }) => version)).toEqual(Array(5).fill('v3')),
   ],
   'self-healing': [
     threeSpread,
@@ -238,17 +243,7 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
 
 /** One entry for each question of a demo, in order. */
 const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
-  survival: [
-    (now) => {
-      const { harmedSeconds, isStuck } = trialOf(now, 'nodeLoss', servers(now)[0]!.node)!;
-      return [harmedSeconds < 60, isStuck, Math.round(harmedSeconds / 60) === 6];
-    },
-    (now) => {
-      const { node } = database(now)[0]!;
-      const reports = [trialOf(now, 'update', 'mysql'), trialOf(now, 'nodeLoss', node), trialOf(now, 'drain', node)];
-      return reports.map((report) => report?.result === 'failed');
-    },
-  ],
+  survival: [(now) => [1, 1 / 2, 2 / 3].map((share) => Math.abs(servedShare(now) - share) < 0.05)],
   flow: [
     ({ pods }) => [running(pods).length > 0, pods.some(({ status }) => status === 'Pending'), pods.length === 0],
     (now) => {
@@ -273,12 +268,11 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
     },
   ],
   'rolling-update': [
-    (now, before) => [leastReady(now) < 3, added(now, before).length === 1, kept(now, before).some(({ version }) => version !== '1.27')],
+    (now, before) => [leastReady(now) < 3, added(now, before).length === 1, kept(now, before).some(({ version }) => version !== 'v1')],
     (now, before) => {
-      const isKept = field(now, 'deployments', 'spec.template.spec.containers[0].image').includes('nginx:9.99');
+      const isKept = field(now, 'deployments', 'spec.template.spec.containers[0].image').includes('student/site:v9');
       return [isKept && running(kept(now, before)).length === 3, !isKept, failedRequests(now) !== 0];
     },
-    (now, before) => [3, 1, 0].map((count) => added(now, before).length === count),
   ],
   'self-healing': [
     (now, before) => [kept(now, before).some((pod) => pod.restarts === 1), added(now, before).length > 0, running(now.pods).length < 3],

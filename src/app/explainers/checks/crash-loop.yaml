@@ -3,18 +3,18 @@ cases:
     setup:
       - run: kubectl create deployment db --image=mysql:8.4
     situation:
-      en: The pod of the Deployment `db` keeps crashing, and shows Error or CrashLoopBackOff. Its log says that a variable with a password is missing.
-      zh-CN: Deployment `db` 的 Pod 不断崩溃，状态显示为 Error 或 CrashLoopBackOff。日志说缺少一个存放密码的变量。
+      en: The pod of the Deployment `db` keeps crashing, for lack of a password.
+      zh-CN: Deployment `db` 的 Pod 不断崩溃，因为缺少密码。
     prediction:
       ask:
-        en: A colleague deletes the pod, to give it a fresh start. What do you find a few minutes later?
+        en: A colleague deletes the pod. What do you find later?
         zh-CN: 同事删掉了这个 Pod，想让它从头再来。几分钟后你会看到什么？
       options:
         - text: { en: A new pod that keeps crashing, zh-CN: 一个不断崩溃的新 Pod }
           right: true
           because:
-            en: The new pod lacks the same variable. You must add it to the Deployment.
-            zh-CN: 新 Pod 缺的还是那个变量，得把它加到 Deployment 里。
+            en: It lacks the same password.
+            zh-CN: 新 Pod 缺的还是那个密码。
         - text: { en: A new pod that runs normally, zh-CN: 一个正常运行的新 Pod }
           because:
             en: Nothing has supplied the password, so the program fails as before.
@@ -24,23 +24,23 @@ cases:
             en: The Deployment still asks for one pod, so one is created.
             zh-CN: Deployment 仍然要一个 Pod，所以还会创建。
     reasons:
-      - text: { en: CrashLoopBackOff is a fault of the one pod that shows it, zh-CN: CrashLoopBackOff 是那一个 Pod 自己的故障 }
+      - text: { en: The fault belongs to that one pod, zh-CN: 出故障的只是那一个 Pod 自己 }
         because:
           en: It only names the wait between restarts. The fault is whatever ends the program.
           zh-CN: 它只是两次重启之间那段等待的名字，让程序退出的原因才是故障。
-      - text: { en: Kubernetes stops trying after a number of crashes, zh-CN: 崩溃若干次后，Kubernetes 就不再尝试 }
+      - text: { en: Kubernetes stops after several crashes, zh-CN: 崩溃若干次后，Kubernetes 就不再尝试 }
         because:
           en: It waits longer each time, but never gives up.
           zh-CN: 它每次等得更久，但从不放弃。
-      - text: { en: A new pod inherits the damaged files of the old one, zh-CN: 新 Pod 会继承旧 Pod 损坏的文件 }
+      - text: { en: A new pod inherits the damaged files, zh-CN: 新 Pod 会继承旧 Pod 损坏的文件 }
         because:
           en: A new pod starts clean, from the image. It fails because its settings are the same.
           zh-CN: 新 Pod 是从镜像全新启动的。它失败，是因为配置没变。
-      - text: { en: The cause is in the settings that every new pod gets, zh-CN: 原因在配置里，每个新 Pod 都用这份配置 }
+      - text: { en: Every new pod gets the same settings, zh-CN: 每个新 Pod 用的都是同一份配置 }
         right: true
         because:
-          en: A fresh start helps only if the cause has gone. The log tells you what to change.
-          zh-CN: 原因消除了，重来才有用。该改什么，日志里写着。
+          en: A fresh start helps only if the cause has gone.
+          zh-CN: 原因消除了，重来才有用。
     do:
       - run: kubectl delete pod $POD(db)
       - run: kubectl logs deployment/db

@@ -28,40 +28,40 @@ cases:
       - apply: shop.yaml
       - run: kubectl expose deployment shop --port=80
     situation:
-      en: 'The Deployment `shop` has three replicas and a readiness probe. Its strategy has `maxSurge: 1` and `maxUnavailable: 2`.'
+      en: '`shop` has three replicas, a readiness probe, `maxSurge: 1` and `maxUnavailable: 2`.'
       zh-CN: 'Deployment `shop` 有三个副本，带就绪探针。它的更新策略是 `maxSurge: 1`、`maxUnavailable: 2`。'
     prediction:
       ask:
-        en: You release a version that starts, but never passes the probe. How many old pods keep serving?
+        en: A new version never passes the probe. How many old pods keep serving?
         zh-CN: 你发布了一个新版本，它能启动，但始终通不过探针。还有几个旧 Pod 继续提供服务？
       options:
-        - text: { en: Three, zh-CN: 三个 }
+        - text: { en: All three, zh-CN: 三个都在 }
           because:
             en: 'That would take `maxUnavailable: 0`. Here two may go before any new pod is ready.'
             zh-CN: '那得设成 `maxUnavailable: 0`。这里不等新 Pod 就绪，就可以先停两个。'
-        - text: { en: None, zh-CN: 零个 }
+        - text: { en: None, zh-CN: 一个不剩 }
           because:
             en: The new pods run, but are not ready, so they do not count as available.
             zh-CN: 新 Pod 虽然在运行，却没有就绪，不算可用。
-        - text: { en: One, zh-CN: 一个 }
+        - text: { en: Just one, zh-CN: 只剩一个 }
           right: true
           because:
-            en: Two of the three may be missing, so two go at once. The last waits for a ready new pod.
-            zh-CN: 三个里允许缺两个，所以两个马上被停掉，最后一个要等到有新 Pod 就绪。
+            en: Two may be missing, so two go at once.
+            zh-CN: 允许缺两个，所以两个马上就被停掉。
     reasons:
-      - text: { en: maxSurge sets how many old pods are kept as a reserve, zh-CN: maxSurge 规定留几个旧 Pod 作后备 }
+      - text: { en: maxSurge keeps old pods in reserve, zh-CN: maxSurge 规定留几个旧 Pod 作后备 }
         because:
           en: '`maxSurge` limits the extra pods. It does not protect old ones.'
           zh-CN: '`maxSurge` 限制的是多出来的 Pod，并不保护旧 Pod。'
-      - text: { en: Kubernetes rolls back by itself when the new pods fail a probe, zh-CN: 新 Pod 通不过探针时，Kubernetes 会自动回滚 }
+      - text: { en: A failed probe rolls the update back by itself, zh-CN: 新 Pod 通不过探针时，Kubernetes 会自动回滚 }
         because:
           en: It never goes back by itself. You must undo the update.
           zh-CN: 它从不自动回滚，得由你来撤销更新。
-      - text: { en: An old pod goes as soon as a new container has started, zh-CN: 新容器一启动，就会停掉一个旧 Pod }
+      - text: { en: Old pods go once new containers start, zh-CN: 新容器一启动，就会停掉一个旧 Pod }
         because:
           en: With a readiness probe, starting is not enough. The new pod must pass it.
           zh-CN: 有就绪探针时，光启动还不够，新 Pod 必须通过探针。
-      - text: { en: maxUnavailable limits how many ready pods may be missing, zh-CN: maxUnavailable 限制就绪的 Pod 最多能缺几个 }
+      - text: { en: maxUnavailable limits the missing pods, zh-CN: maxUnavailable 限制就绪的 Pod 最多能缺几个 }
         right: true
         because:
           en: The update goes as far as that allows, and then stays stuck.

@@ -7,41 +7,41 @@ cases:
       - run: kubectl expose deployment shop --port=80
       - visitors: { service: shop, rate: 10 }
     situation:
-      en: A shop stores nothing, and has three replicas. All three run on node-1, because node-2 was added later and is still empty. Visitors are using the shop.
-      zh-CN: 一家商店不保存任何数据，有三个副本。node-2 是后来才加的，还空着，所以三个副本都在 node-1 上。访客正在使用商店。
+      en: A shop stores nothing. Its three replicas all run on node-1.
+      zh-CN: 一家网店不保存任何数据，它的三个副本都在 node-1 上。
     prediction:
       ask:
-        en: node-1 loses power and stays off. What do the visitors notice?
-        zh-CN: node-1 断电后再也没有恢复。访客会遇到什么？
+        en: node-1 loses power for good. How long is the shop down?
+        zh-CN: node-1 断电后再也没有恢复。网店会中断多久？
       options:
-        - text: { en: The shop is down for seconds at most, zh-CN: 商店最多中断几秒 }
+        - text: { en: A few seconds, zh-CN: 最多几秒钟 }
           because:
             en: That would take a replica that already runs on another node.
             zh-CN: 那得有副本已经在别的节点上运行才行。
-        - text: { en: The shop is down until someone steps in, zh-CN: 商店一直中断，直到有人处理 }
+        - text: { en: Until someone steps in, zh-CN: 直到有人来处理 }
           because:
             en: The shop needs no disk, so new pods can start on node-2 without help.
-            zh-CN: 商店不需要磁盘，新 Pod 不用人帮忙就能在 node-2 上启动。
-        - text: { en: The shop is down for some minutes, zh-CN: 商店中断几分钟 }
+            zh-CN: 网店不需要磁盘，新 Pod 不用人帮忙就能在 node-2 上启动。
+        - text: { en: About six minutes, zh-CN: 大约六分钟 }
           right: true
           because:
-            en: All replicas are lost together, and Kubernetes waits minutes before it replaces them.
-            zh-CN: 所有副本一起丢了，而 Kubernetes 要等几分钟才替换它们。
+            en: All replicas are lost together.
+            zh-CN: 所有副本都一起丢了。
     reasons:
-      - text: { en: 'With three replicas, there is always one left to answer', zh-CN: 有三个副本，总会剩下一个来应答 }
+      - text: { en: 'Of three replicas, one always remains', zh-CN: 有三个副本，总会剩下一个来应答 }
         because:
           en: Replicas on the same node fail together.
           zh-CN: 同一个节点上的副本会一起倒下。
-      - text: { en: 'No replica is left, and Kubernetes first waits for the node', zh-CN: 副本一个不剩，而 Kubernetes 会先等节点 }
+      - text: { en: Kubernetes first waits for the node, zh-CN: Kubernetes 会先等节点恢复 }
         right: true
         because:
           en: Replicas protect you from a lost node only if they are on different nodes.
           zh-CN: 副本分布在不同节点上，才防得住节点故障。
-      - text: { en: Pods are replaced only on the node where they ran, zh-CN: Pod 只会在原来的节点上被替换 }
+      - text: { en: Pods are replaced only on their node, zh-CN: Pod 只会在原来的节点上被替换 }
         because:
           en: The scheduler can give a new pod any working node.
           zh-CN: 调度器可以把新 Pod 分到任何正常的节点。
-      - text: { en: Copying the pods to another node takes a long time, zh-CN: 把 Pod 复制到别的节点要花很长时间 }
+      - text: { en: Copying pods elsewhere takes long, zh-CN: 把 Pod 复制到别的节点要花很长时间 }
         because:
           en: Nothing is copied, and new pods start in seconds. The time goes on waiting for node-1.
           zh-CN: 没有什么要复制，新 Pod 几秒就能启动。时间都花在等 node-1 上了。

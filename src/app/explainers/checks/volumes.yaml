@@ -44,41 +44,41 @@ cases:
       - run: kubectl apply -f cloud-disk.yaml -f notes.yaml
       - run: kubectl exec deployment/notes -- touch /data/note /cache/note
     situation:
-      en: 'A Deployment’s pod has two volumes: `/data` comes from a PersistentVolumeClaim, and `/cache` is an `emptyDir`. Its program has saved a note in each.'
+      en: A pod has a note in `/data`, from a claim, and one in `/cache`, an `emptyDir`.
       zh-CN: 一个 Deployment 的 Pod 有两个卷：`/data` 来自 PVC，`/cache` 是 `emptyDir`。程序在两处各存了一条笔记。
     prediction:
       ask:
-        en: You update the Deployment to a newer image. Which notes does the new version find?
+        en: You update its Deployment’s image. Which notes remain?
         zh-CN: 你把 Deployment 更新到新的镜像。新版本能找到哪些笔记？
       options:
-        - text: { en: Both of the two notes, zh-CN: 两条笔记都能找到 }
+        - text: { en: Both of the notes, zh-CN: 两条笔记都能找到 }
           because:
             en: The new pod gets a new, empty `emptyDir`, even on the same node.
             zh-CN: 就算在同一个节点上，新 Pod 得到的也是一个全新的空 `emptyDir`。
         - text: { en: Only the one in /data, zh-CN: 只有 /data 里的 }
           right: true
           because:
-            en: An update replaces the pod. The claim stays, and the `emptyDir` goes with the old pod.
-            zh-CN: 更新会换掉 Pod。PVC 还在，`emptyDir` 则随旧 Pod 一起消失。
+            en: The `emptyDir` goes with the old pod.
+            zh-CN: '`emptyDir` 会随旧 Pod 一起消失。'
         - text: { en: Neither of the two notes, zh-CN: 两条笔记都找不到 }
           because:
             en: The new pod names the same claim, and gets the same disk.
             zh-CN: 新 Pod 用的是同一个 PVC，得到的是同一块磁盘。
     reasons:
-      - text: { en: 'An update swaps the container, and keeps the pod and its volumes', zh-CN: 更新只换容器，Pod 和它的卷都保留 }
+      - text: { en: An update swaps only the container, zh-CN: 更新只换容器，Pod 和它的卷都保留 }
         because:
           en: A Deployment updates by replacing whole pods.
           zh-CN: Deployment 更新时，换的是整个 Pod。
-      - text: { en: 'An update makes a new pod, and only a claim outlives a pod', zh-CN: 更新会换 Pod，只有 PVC 比 Pod 活得久 }
+      - text: { en: Only a claim outlives the replaced pod, zh-CN: 更新会换 Pod，只有 PVC 比 Pod 活得久 }
         right: true
         because:
           en: Data lasts as long as the place where it is kept.
           zh-CN: 数据放在哪里，寿命就和那里一样长。
-      - text: { en: Volumes are filled afresh from each new image, zh-CN: 每换一次镜像，卷都会按镜像重新填充 }
+      - text: { en: Each new image fills the volumes afresh, zh-CN: 每换一次镜像，卷都会按镜像重新填充 }
         because:
           en: A volume is separate from the image, which does not overwrite it.
           zh-CN: 卷和镜像是分开的，镜像不会覆盖它。
-      - text: { en: An emptyDir is cleared whenever a container stops, zh-CN: 只要容器一停，emptyDir 就会被清空 }
+      - text: { en: Any stopped container clears an emptyDir, zh-CN: 只要容器一停，emptyDir 就会被清空 }
         because:
           en: It survives a restart of the container. It is lost here because the pod was replaced.
           zh-CN: 容器重启时它还在。这里丢失，是因为 Pod 被换掉了。
@@ -92,8 +92,8 @@ cases:
       - exec: { selector: app=notes, command: test -f /data/note }
       - ran: { command: ' ls ', output: { contains: '/cache/note: No such file' } }
     says:
-      en: The new pod finds the note in /data. Its /cache is empty.
-      zh-CN: 新 Pod 找到了 /data 里的笔记，/cache 是空的。
+      en: The new pod’s /cache is empty.
+      zh-CN: 新 Pod 的 /cache 是空的。
 
   - cluster: { nodes: 1 }
     files:

@@ -8,29 +8,37 @@ wordings:
   en: [Which update strategies does a Deployment have?, What do maxSurge and maxUnavailable mean?, How do I release a new version with zero downtime?, How do I undo a failed deployment?, RollingUpdate or Recreate?]
   zh-CN: [Deployment 的升级过程, Deployment 有哪些更新策略, maxSurge 和 maxUnavailable 的含义, 如何不停机发布新版本, 发布失败后如何回退到上一个版本]
 answer:
-  en: The old copies of a program are replaced a few at a time, so that some always answer. A Deployment scales up a new ReplicaSet while it scales the old one down, and `maxSurge` limits the extra pods, and `maxUnavailable` the missing ones. The old ReplicaSet is kept, so `kubectl rollout undo` can return to its template, but no rollback happens by itself.
-  zh-CN: 每次只换掉一小部分旧程序，保证始终有程序在应答。Deployment 一边给新的 ReplicaSet 扩容，一边给旧的缩容，`maxSurge` 规定最多能多出几个 Pod，`maxUnavailable` 规定最多能缺几个。旧的 ReplicaSet 会保留，所以能用 `kubectl rollout undo` 回到它的模板，但回滚不会自动发生。
+  en: The old copies are replaced a few at a time, so that some always answer. A broken version stops the update, but only you can roll it back.
+  zh-CN: 每次只换掉少量旧程序，保证始终有程序在应答。有问题的版本会让更新停下来，但要不要回滚，得你自己动手。
 
 files:
-  - name: web-service.yaml
+  - name: Dockerfile
+    text: |
+      FROM nginx:1.27
+      COPY index.html /usr/share/nginx/html/
+  - name: index.html
+    text: |
+      <meta charset="utf-8">
+      <h1>Hello from my site</h1>
+  - name: site.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: web
+        name: site
       spec:
         replicas: 3
         selector:
           matchLabels:
-            app: web
+            app: site
         template:
           metadata:
             labels:
-              app: web
+              app: site
           spec:
             containers:
-              - name: web
-                image: nginx:1.27
+              - name: site
+                image: student/site:v1
                 resources:
                   requests:
                     cpu: 100m
@@ -45,14 +53,19 @@ files:
       apiVersion: v1
       kind: Service
       metadata:
-        name: web
+        name: site
       spec:
         selector:
-          app: web
+          app: site
         ports:
           - port: 80
-            nodePort: 30080
-        type: NodePort
+        type: LoadBalancer
+setup:
+  - run: docker build -t student/site:v1 .
+  - run: docker push student/site:v1
+  - run: docker build -t student/site:v2 .
+    append: { index.html: <p>NEW ★</p> }
+  - run: docker push student/site:v2
 
 thumbnail: 3
 stops:
@@ -60,39 +73,39 @@ stops:
       en: Version one
       zh-CN: 第一个版本
     note:
-      en: 'Three pods of nginx 1.27 stand behind a Service. We want to replace them without ever having fewer than three ready.'
-      zh-CN: 'Service 后面有三个 nginx 1.27 的 Pod。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。'
+      en: Three pods of version 1 stand behind a Service. We want to replace them without ever having fewer than three ready.
+      zh-CN: Service 后面有三个 v1 的 Pod。我们的目标是换掉这三个 Pod，而就绪的 Pod 始终不少于三个。
     do:
-      - apply: web-service.yaml
+      - apply: site.yaml
     view: &cluster { name: cluster, layers: [versions] }
-    subject: [pods/default/web-*]
+    subject: [pods/default/site-*]
     says:
-      en: Three pods run nginx 1.27 behind one Service.
-      zh-CN: 三个 nginx 1.27 的 Pod 运行在同一个 Service 后面。
+      en: Three pods run v1 behind one Service.
+      zh-CN: 三个 v1 的 Pod 运行在同一个 Service 后面。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
-      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': nginx:1.27 } }
+      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v1' } }
 
   - name:
       en: Visitors arrive
       zh-CN: 访客到来
     text:
-      en: Your site needs a new version, but people are using it right now. A **rolling update** replaces its pods a few at a time. First send some visitors. [The Service](services/default/web) spreads ten requests a second over [three pods](pods/default/web-*) of the web server nginx 1.27, which [the Deployment](deployments.apps/default/web) made from its template.
-      zh-CN: 网站要换新版本，可此刻正有人在用。**滚动更新**的办法是每次只替换少量 Pod。先让访客进来。[Service](services/default/web) 把每秒十个请求分给[三个 Pod](pods/default/web-*)。它们是 [Deployment](deployments.apps/default/web) 按模板创建的，运行着 Web 服务器 nginx 1.27。
+      en: Your site has a new version, but visitors keep coming. A **rolling update** replaces [its pods](pods/default/site-*) a few at a time.
+      zh-CN: 你的网站有了新版本，可访客一刻也不停。**滚动更新**的办法是每次只替换少量 [Pod](pods/default/site-*)。
     note:
-      en: A Deployment keeps three pods of nginx 1.27 running behind a Service, which uses every ready pod, whatever its version. We want to replace all three while visitors keep coming.
-      zh-CN: Deployment 维持着三个 nginx 1.27 的 Pod。它们在同一个 Service 后面，只要就绪就能收到流量，不区分版本。我们要在访客不断访问的同时，把这三个都换掉。
+      en: A Deployment keeps three pods of version 1 running behind a Service, which uses every ready pod, whatever its version. We want to replace all three while visitors keep coming.
+      zh-CN: Deployment 维持着三个 v1 的 Pod。它们在同一个 Service 后面，只要就绪就能收到流量，不区分版本。我们要在访客不断访问的同时，把这三个都换掉。
     do:
-      - visitors: { service: web, rate: 10 }
+      - visitors: { service: site, rate: 10 }
     play: [visitorsSet]
     view: *cluster
-    subject: [services/default/web, visitorWindow]
+    subject: [services/default/site, visitorWindow]
     says:
-      en: The Service spreads ten requests a second over three pods of nginx 1.27, and none fails.
-      zh-CN: Service 把每秒十个请求分给三个 nginx 1.27 的 Pod，没有一个失败。
+      en: Three pods of v1 share the visits.
+      zh-CN: 三个 v1 的 Pod 分担着所有访问。
     goal:
       traffic:
-        service: web
+        service: site
         namespace: default
         rate:
           min: 10
@@ -104,8 +117,8 @@ stops:
       en: Version two
       zh-CN: 第二个版本
     text:
-      en: We change the image to 1.28, and pause after the first step. Two settings of [the Deployment](deployments.apps/default/web) decide that step. **maxSurge** is how many pods may be extra, and **maxUnavailable** how many may be missing. With three pods, the defaults allow one extra and none missing.
-      zh-CN: 把镜像改成 1.28，播放停在第一步之后。这一步怎么走，由 [Deployment](deployments.apps/default/web) 的两项设置决定：**maxSurge** 是最多能多出几个 Pod，**maxUnavailable** 是最多能缺几个。三个副本时，默认可以多一个，一个也不能少。
+      en: Change the image in [the Deployment](deployments.apps/default/site). Its **maxSurge** says how many pods may be extra, and **maxUnavailable** how many may be missing.
+      zh-CN: 修改 [Deployment](deployments.apps/default/site) 里的镜像。它的 **maxSurge** 规定最多能多出几个 Pod，**maxUnavailable** 规定最多能缺几个。
     aside:
       en: Both default to 25% of the replicas. `maxSurge` is rounded up, and `maxUnavailable` down.
       zh-CN: 两者默认都是副本数的 25%，`maxSurge` 向上取整，`maxUnavailable` 向下取整。
@@ -116,14 +129,14 @@ stops:
       zh-CN: 新的 Pod 模板对应一个新的 ReplicaSet。默认情况下，更新期间最多可以多出 25% 的 Pod（向上取整），最多 25% 不可用（向下取整）。三个副本就意味着可以多一个，但一个也不能少。
     poll:
       question:
-        en: We change the image. What does the update do first?
-        zh-CN: 修改镜像后，更新的第一步是什么？
+        en: What does an update do first?
+        zh-CN: 更新的第一步是什么？
       options:
         - en: Stops an old pod
           zh-CN: 先停掉一个旧 Pod
         - en: Adds a new pod
           zh-CN: 先加一个新 Pod
-        - en: Updates the pods in place
+        - en: Changes a running pod
           zh-CN: 直接换掉旧 Pod 里的镜像
       right: 1
       whyNot:
@@ -132,23 +145,23 @@ stops:
         - en: A Deployment never changes the image of a running pod. It makes new pods from the changed template.
           zh-CN: Deployment 不会改动运行中的 Pod 的镜像，而是按修改后的模板创建新 Pod。
     do:
-      - run: kubectl set image deployment/web web=nginx:1.28
+      - run: kubectl set image deployment/site site=student/site:v2
     until: createReplicaSet
     play: [createReplicaSet]
     view: *cluster
     subject: [ newPods ]
     says:
-      en: A new ReplicaSet adds one 1.28 pod, while all three old pods keep serving.
-      zh-CN: 新的 ReplicaSet 先加一个 1.28 的 Pod，三个旧 Pod 照常服务。
+      en: One pod of v2 is added, while all three old pods serve.
+      zh-CN: 先加一个 v2 的 Pod，三个旧 Pod 照常服务。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
-      - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': nginx:1.28 } }
+      - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': 'student/site:v2' } }
     choices:
       - label: { en: Stop one first, zh-CN: 先停一个 }
         do:
-          - apply: web-service.yaml
+          - apply: site.yaml
             replace:
-              - &newImage { from: 'nginx:1.27', to: 'nginx:1.28' }
+              - { from: 'student/site:v1', to: 'student/site:v2' }
               - { from: 'replicas: 3', to: "replicas: 3\n  strategy:\n    rollingUpdate:\n      maxSurge: 0\n      maxUnavailable: 1" }
         until: replace
         play: [replace]
@@ -162,30 +175,14 @@ stops:
           en: An old pod is stopping and no longer counts. Only two remain in the Service.
           zh-CN: 一个旧 Pod 正在停止，不再计入总数，Service 里只剩两个。
         goal:
-          objects: { kind: pods, count: 2, where: { 'spec.containers[0].image': nginx:1.27, metadata.deletionTimestamp: { exists: false } } }
-      - label: { en: Stop all first, zh-CN: 先全部停掉 }
-        do:
-          - apply: web-service.yaml
-            replace:
-              - *newImage
-              - &recreate { from: 'replicas: 3', to: "replicas: 3\n  strategy: {type: Recreate}" }
-        until: replace
-        play: [replace]
-        subject: [deployments.apps/default/web]
-        lines: 'strategy: {type: Recreate}'
-        says:
-          en: The other strategy, Recreate, stops all old pods before it starts any, so requests fail.
-          zh-CN: 另一种策略 Recreate 先停掉全部旧 Pod，再启动新的，其间请求会失败。
-        goal:
-          - objects: { kind: pods, count: 0, where: { status.phase: Running } }
-          - objects: { kind: pods, count: 3, where: { status.phase: Pending } }
+          objects: { kind: pods, count: 2, where: { 'spec.containers[0].image': student/site:v1, metadata.deletionTimestamp: { exists: false } } }
 
   - name:
       en: Replace them one by one
       zh-CN: 逐个替换
     text:
-      en: An old pod goes only once a new one is ready. After three rounds, [no request has failed](#lanes). That also took two settings in our template. A **probe** is a regular test of a container, and a **readiness probe** must pass before a pod gets requests. A **preStop** pause keeps an old pod answering while traffic moves away.
-      zh-CN: 要等新 Pod 就绪，才停掉一个旧的。三轮过后，[没有一个请求失败](#lanes)。这还得益于模板里的两项设置：**探针**是对容器的定期检查，**就绪探针**通过了，Pod 才接收请求。**preStop** 等待则让旧 Pod 多服务一会儿，给流量撤走留出时间。
+      en: Two settings protect [the visitors](#visitor-window). A **probe** tests a container, and a **readiness probe** must pass before its pod gets visits. A **preStop** pause lets an old pod answer its last ones.
+      zh-CN: 有两项设置在保护[访客](#visitor-window)。**探针**是对容器的检查，**就绪探针**通过了，Pod 才会收到访问。**preStop** 则让旧 Pod 稍等片刻再停，把最后几次访问答完。
     keywords: [zero downtime, 零停机, 滚动升级, 平滑升级]
     note:
       en: 'An old pod may go only when a new one is ready. For a moment both versions serve traffic, so they must be compatible. The old ReplicaSet stays, scaled to zero, as history.'
@@ -199,14 +196,14 @@ stops:
         preStop:
           sleep:
             seconds: 2
-    subject: [pods/default/web-*, visitorWindow]
+    subject: [pods/default/site-*, visitorWindow]
     says:
-      en: All three pods now run 1.28, and no request has failed.
-      zh-CN: 三个 Pod 都换成了 1.28，没有任何请求失败。
+      en: All three pods now run v2, and no visit has failed.
+      zh-CN: 三个 Pod 都换成了 v2，没有一次访问失败。
     goal:
-      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': nginx:1.28 } }
+      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v2' } }
       - traffic:
-          service: web
+          service: site
           namespace: default
           rate:
             min: 10
@@ -218,8 +215,8 @@ stops:
       en: A release with a wrong tag
       zh-CN: 一次写错镜像标签的发布
     text:
-      en: What if a release is broken? We ask for nginx 9.99, which does not exist, so [no new pod](newPods) becomes ready. The update is stuck, and Kubernetes does not go back by itself. Compare what happens to [the requests](#lanes) with the strategy Recreate, which stops all old pods first.
-      zh-CN: 如果发布的版本有问题呢？我们发布并不存在的 nginx 9.99，[新 Pod](newPods) 永远无法就绪。更新卡住了，Kubernetes 不会自己退回去。再换成先停掉全部旧 Pod 的 Recreate 策略，比较一下[请求](#lanes)的结果。
+      en: Now we mistype the tag. Watch [the new pod](newPods), and compare the two strategies.
+      zh-CN: 这次把镜像标签写错了。留意[新 Pod](newPods)，再比较一下两种更新策略。
     aside:
       en: After ten minutes without progress, the Deployment reports `ProgressDeadlineExceeded`. It does nothing else about it.
       zh-CN: 十分钟没有进展，Deployment 会报告 `ProgressDeadlineExceeded`，但也仅仅是报告而已。
@@ -230,15 +227,15 @@ stops:
       zh-CN: 新 Pod 拉不到镜像，始终无法就绪，所以没有任何旧 Pod 被停掉。更新卡住了，而 Kubernetes 不会自动回滚。
     poll:
       question:
-        en: nginx 9.99 does not exist. What if we release it?
-        zh-CN: 如果发布并不存在的 nginx 9.99，会怎样？
+        en: What if we release v9, which does not exist?
+        zh-CN: 如果发布并不存在的 v9，会怎样？
       options:
         - en: It stalls; old pods serve
           zh-CN: 更新卡住，旧 Pod 照常服务
         - en: It rolls back by itself
           zh-CN: 自动回滚
-        - en: Requests start to fail
-          zh-CN: 请求开始失败
+        - en: Visits start to fail
+          zh-CN: 访问开始失败
       right: 0
       whyNot:
         - en: Kubernetes only reports that an update is stuck. You have to go back to the old version yourself.
@@ -246,7 +243,7 @@ stops:
         - en: The new pod never becomes ready, so it gets no requests, and no old pod is stopped.
           zh-CN: 新 Pod 始终没有就绪，所以收不到请求，旧 Pod 也一个都不会被停掉。
     do:
-      - run: kubectl set image deployment/web web=nginx:9.99
+      - run: kubectl set image deployment/site site=student/site:v9
     play: [createReplicaSet, pullFailed]
     view: *cluster
     subject: [ newPods ]
@@ -255,9 +252,9 @@ stops:
       zh-CN: 新 Pod 拉不到镜像，所以旧 Pod 一个也没有被停掉。
     goal:
       - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
-      - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': nginx:9.99 } }
+      - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': 'student/site:v9' } }
       - traffic:
-          service: web
+          service: site
           namespace: default
           rate:
             min: 10
@@ -267,23 +264,23 @@ stops:
     choices:
       - label: Recreate
         do:
-          - { apply: web-service.yaml, replace: [{ from: 'nginx:1.27', to: 'nginx:9.99' }, *recreate] }
+          - { apply: site.yaml, replace: [{ from: 'student/site:v1', to: 'student/site:v9' }, { from: 'replicas: 3', to: "replicas: 3\n  strategy: {type: Recreate}" }] }
         play: [replace, pullFailed]
         lines: 'strategy: {type: Recreate}'
-        subject: [deployments.apps/default/web, visitorWindow]
+        subject: [deployments.apps/default/site, visitorWindow]
         says:
-          en: The working pods were stopped first, so every request now fails.
-          zh-CN: 正常的 Pod 已经先被停掉，现在所有请求都失败了。
+          en: Recreate stops all old pods first, so every visit now fails.
+          zh-CN: Recreate 先停掉全部旧 Pod，所以现在每次访问都失败了。
         goal:
           - objects: { kind: pods, count: 0, where: { 'status.conditions[type=Ready].status': 'True' } }
-          - traffic: { service: web, failed: { min: 1 } }
+          - traffic: { service: site, failed: { min: 1 } }
 
   - name:
       en: Roll back
       zh-CN: 回滚
     text:
-      en: Each template is kept as a numbered [revision](#chapter-output). To **roll back**, we undo the stuck update, which copies the previous template back into [the Deployment](deployments.apps/default/web). Its [three pods](pods/default/web-*) never stopped, so only the broken pod has to go.
-      zh-CN: 每个模板都保存为一个带编号的[修订版本](#chapter-output)。**回滚**就是撤销卡住的那次更新，把上一个模板写回 [Deployment](deployments.apps/default/web)。它的[三个 Pod](pods/default/web-*) 从未停过，所以只需删掉出错的那个。
+      en: To **roll back**, ask [the Deployment](deployments.apps/default/site) for its previous version, with `kubectl rollout undo`.
+      zh-CN: 要**回滚**，就用 `kubectl rollout undo` 让 [Deployment](deployments.apps/default/site) 回到上一个版本。
     aside:
       en: A revision is an old ReplicaSet, and ten are kept by default. One that is used again gets a new number, so revision 2 has become revision 4.
       zh-CN: 每个修订版本就是一个旧的 ReplicaSet，默认保留十个。重新启用的修订版本会换一个新编号，所以修订版本 2 改记为 4。
@@ -291,38 +288,19 @@ stops:
     note:
       en: 'Undo copies the previous template back into the Deployment. Its pods still run, so the broken ReplicaSet is only scaled to zero. No request failed: the readiness probe kept visitors from pods that were still starting, and a preStop pause let the old ones leave the Service before they stopped.'
       zh-CN: 回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：就绪探针使请求不会发给还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。
-    poll:
-      question:
-        en: How many pods must be started to roll back?
-        zh-CN: 回滚需要启动几个 Pod？
-      options:
-        - en: All three
-          zh-CN: 三个都要
-        - en: Just one
-          zh-CN: 只要一个
-        - en: None
-          zh-CN: 不需要
-      right: 2
-      whyNot:
-        - en: The three pods of the previous version never stopped, so they are simply kept.
-          zh-CN: 上一个版本的三个 Pod 从未停止，直接留用就行。
-        - en: The broken pod was an extra one and replaced no old pod, so nothing is missing when it goes.
-          zh-CN: 出错的 Pod 是多加的，没有顶替任何旧 Pod，删掉它也不用再补。
     do:
-      - run: kubectl rollout undo deployment/web
-      - run: kubectl get replicasets -o 'custom-columns=REVISION:..deployment\.kubernetes\.io/revision,IMAGE:..image,PODS:.spec.replicas'
+      - run: kubectl rollout undo deployment/site
     play: [deletePods]
     view: { name: cluster, layers: [versions], without: [lanes] }
-    output: true
-    subject: [deployments.apps/default/web]
+    subject: [deployments.apps/default/site]
     says:
-      en: Only the broken pod was removed. The three good pods never stopped.
-      zh-CN: 回滚只删掉了出错的 Pod，三个正常的 Pod 从未停止。
+      en: Only the broken pod goes. The others never stopped.
+      zh-CN: 回滚只删掉了出错的 Pod，其余的从未停止。
     goal:
       - objects: { kind: pods, count: 3 }
-      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': nginx:1.28 } }
+      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v2' } }
       - traffic:
-          service: web
+          service: site
           namespace: default
           rate:
             min: 10
@@ -336,8 +314,8 @@ stops:
       zh-CN: 自己定节奏
     deeper: true
     text:
-      en: Extra pods cost room, and missing ones cost capacity. Allow more of either, and the update takes fewer rounds. Here [five pods](pods/default/web-*) are replaced, and each needs five seconds to start.
-      zh-CN: 多出的 Pod 要占资源，缺少的 Pod 会降低处理能力。两者放得越宽，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/web-*)，每个启动需要五秒。
+      en: Extra pods cost room, and missing ones cost capacity. Allow more of either, and the update takes fewer rounds. Here [five pods](pods/default/site-*) are replaced, and each needs five seconds to start.
+      zh-CN: 多出的 Pod 要占资源，缺少的 Pod 会降低处理能力。两者放得越宽，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/site-*)，每个启动需要五秒。
     note:
       en: Extra pods cost room, and missing ones cost capacity. Allowing more of either saves rounds.
       zh-CN: 多出的 Pod 要占资源，缺少的 Pod 会降低处理能力。两者放得越宽，轮数就越少。
@@ -345,29 +323,32 @@ stops:
       - { name: surge, label: { en: Pods that may be extra, zh-CN: 最多多出几个 Pod }, min: 0, max: 5, start: 1 }
       - { name: missing, label: { en: Pods that may be missing, zh-CN: 最多缺少几个 Pod }, min: 0, max: 5, start: 0 }
     do:
-      - run: kubectl scale deployment web --replicas=5
-      - apply: web-service.yaml
+      - run: docker build -t student/site:v3 .
+        append: { index.html: <p>NEW ★★</p> }
+      - run: docker push student/site:v3
+      - run: kubectl scale deployment site --replicas=5
+      - apply: site.yaml
         replace:
           - { from: 'replicas: 3', to: "replicas: 5\n  strategy:\n    rollingUpdate:\n      maxSurge: $KNOB(surge)\n      maxUnavailable: $KNOB(missing)" }
-          - { from: 'nginx:1.27', to: 'nginx:1.29' }
+          - { from: 'student/site:v1', to: 'student/site:v3' }
           - { from: "  template:\n    metadata:\n", to: "  template:\n    metadata:\n      annotations: {wheelhouse.dev/behavior: ready-after=5s}\n" }
-    since: 2
+    since: 4
     play: [roundReplace, roundLast]
     view: *cluster
     lines: |
       rollingUpdate:
         maxSurge: $KNOB(surge)
         maxUnavailable: $KNOB(missing)
-    subject: [deployments.apps/default/web]
+    subject: [deployments.apps/default/site]
     says:
       en: With one extra pod and none missing, five pods take five rounds.
       zh-CN: 只许多一个、不许缺时，五个 Pod 要换五轮。
     goal:
-      objects: { kind: pods, count: 5, every: true, where: { 'spec.containers[0].image': nginx:1.29 } }
+      objects: { kind: pods, count: 5, every: true, where: { 'spec.containers[0].image': 'student/site:v3' } }
     measures:
-      took: { last: ready, of: web }
-      least: { least: ready, of: web }
-      most: { most: pods, of: web }
+      took: { last: ready, of: site }
+      least: { least: ready, of: site }
+      most: { most: pods, of: site }
       refusal: { printed: may not be 0 }
     results:
       - seen: { refusal: may not be 0 }
@@ -405,5 +386,5 @@ quiz:
       because: { en: Two may go at once. The others wait for new pods to become ready., zh-CN: 有两个可以立即停掉，其余的要等新 Pod 就绪。 }
     - text: { en: All ten, zh-CN: 十个都在 }
       because: { en: 'That would take `maxUnavailable: 0`.', zh-CN: '那需要设置 `maxUnavailable: 0`。' }
-lesson: rolling-update
+lesson: site-release
 docs: /docs/concepts/workloads/controllers/deployment/

@@ -5,20 +5,64 @@ wordings:
   en: [How do a PV and a PVC differ?, How does Kubernetes persist data?, What is dynamic provisioning?, Which access modes and reclaim policies are there?, Which phases does a PersistentVolume have?, How do emptyDir and hostPath differ?, What is CSI?, Why is my data lost when the pod is replaced?, Can several pods write to the same volume?, Why is my PVC Pending?]
   zh-CN: [PV 和 PVC 的区别, 数据持久化有哪些方式, StorageClass 与动态制备, PV 的访问模式和回收策略, PV 的生命周期有哪些阶段, emptyDir 和 hostPath 的区别, 什么是 CSI, Pod 重建后数据为什么丢失, 多个 Pod 如何共享同一个存储目录, PVC 为什么一直 Pending]
 answer:
-  en: Data lasts only as long as the place where it is kept, so anything important belongs on a disk of its own. A container’s files go with the container, and an emptyDir goes with its pod. A PersistentVolume (PV) outlives pods, and a pod asks for one through a PersistentVolumeClaim (PVC).
-  zh-CN: 存放的地方没了，数据也就没了，所以重要的数据要放在独立的磁盘上。容器里的文件随容器消失，emptyDir 随 Pod 消失。持久卷（PV）则不随 Pod 消失，Pod 通过持久卷申领（PVC）来申请它。
+  en: Data lasts only as long as the place where it is kept. Anything important belongs on a disk of its own, which a pod gets through a claim.
+  zh-CN: 存放的地方没了，数据也就没了。重要的数据要放在独立的磁盘上，Pod 通过 PVC 来申请它。
 
 cluster:
   nodes: [{ name: node-1, zone: zone-a }, { name: node-2, zone: zone-a }]
 files:
   - include: cloud-disk.yaml
   - include: cephfs.yaml
+  - name: site.yaml
+    text: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: site
+      spec:
+        replicas: 1
+        strategy: {type: Recreate}
+        selector:
+          matchLabels:
+            app: site
+        template:
+          metadata:
+            labels:
+              app: site
+          spec:
+            nodeSelector:
+              kubernetes.io/hostname: node-1
+            containers:
+              - name: site
+                image: nginx:1.27
+                workingDir: /usr/share/nginx/html
+                command: [sh, -c, 'test -f index.html || printenv WORDS > index.html; exec nginx -g "daemon off;"']
+                env:
+                  - name: WORDS
+                    value: Hello from my site
+                volumeMounts:
+                  - {name: data, mountPath: /usr/share/nginx/html}
+            volumes:
+              - name: data
+                emptyDir: {}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        type: LoadBalancer
+        selector:
+          app: site
+        ports:
+          - port: 80
+            targetPort: 80
   - name: pod.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: first
+        name: guest
       spec:
         nodeSelector:
           kubernetes.io/hostname: node-1
@@ -26,12 +70,12 @@ files:
         containers:
           - name: writer
             image: busybox:1.36
-            command: [sh, -c, 'echo $HOSTNAME was here >> /data/diary; sleep infinity']
+            command: [sh, -c, 'echo Bob ★★★★ >> /data/index.html; sleep infinity']
             volumeMounts:
               - {name: data, mountPath: /data}
         volumes:
           - name: data
-            emptyDir: {}
+            persistentVolumeClaim: {claimName: data}
   - name: claim.yaml
     text: |
       apiVersion: v1
@@ -112,61 +156,57 @@ files:
               - name: data
                 $KNOB(volume.source)
 setup:
-  - run: kubectl apply -f cloud-disk.yaml -f pod.yaml
+  - run: kubectl apply -f cloud-disk.yaml -f site.yaml
+  - visitors: { service: site, rate: 2 }
+  - &review
+    run: kubectl exec deployment/site -- sh -c 'echo Ann ★★★★★ >> index.html'
 
 thumbnail: 4
 stops:
   - name: { en: A volume in the pod, zh-CN: Pod 里的卷 }
     text:
-      en: 'Your program keeps a diary, and adds a line each time it starts. But a container loses its files when it restarts. So [the diary](#chapter-output) goes into a volume, a directory from outside the container. The simplest, **emptyDir**, lasts as long as [the pod](pods/default/*). Try both below: the old line survives a new container, but not a new pod.'
-      zh-CN: 你的程序在写日记，每次启动添一行。可容器一重启，它写的文件就没了。所以[日记](#chapter-output)要放进卷，即从容器外面挂载进来的目录。最简单的卷是 **emptyDir**，它与 [Pod](pods/default/*) 同生共死。在下面两种都试试：换了容器，旧的那行还在；换了 Pod，就没有了。
+      en: Ann has left a review on [your page](#visitor-window). It is kept in [a volume](#sandbox-volume) of the simplest kind, an **emptyDir**. What does that survive?
+      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它保存在最简单的一种[卷](#sandbox-volume)里，叫 **emptyDir**。这种卷经得起什么？
     keywords: [emptyDir, hostPath, 存储卷, 数据卷]
-    label: { en: new container, zh-CN: 换容器 }
+    label: { en: new pod, zh-CN: 换 Pod }
     do:
-      - fault: { type: containerKill, namespace: default, pod: first, container: writer }
-      - run: kubectl exec first -- cat /data/diary
-    view: { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
-    output: true
+      - run: kubectl delete pod $POD(site)
+    view: &inside { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
     subject: [podVolume]
     lines: &emptyDir |
       volumes:
         - name: data
           emptyDir: {}
-    play: [crash, restart]
+    play: [teardown, volume, start]
     says:
-      en: 'The diary has two lines: the emptyDir has outlived the first container.'
-      zh-CN: 日记有两行：容器换了，emptyDir 还在。
+      en: The review is gone. The emptyDir went with its pod.
+      zh-CN: 评价不见了：emptyDir 随 Pod 一起删除了。
     goal:
-      ran: { command: cat, output: { matches: 'here\n.*here' } }
+      - { output: { of: 'curl -s 203.0.113.2', matches: '\S' } }
+      - not: &reviewed { output: { of: 'curl -s 203.0.113.2', contains: Ann ★★★★★ } }
     choices:
-      - label: { en: new pod, zh-CN: 换 Pod }
+      - label: { en: new container, zh-CN: 换容器 }
         do:
-          - run: kubectl delete pod first
-          - { apply: pod.yaml, replace: [{ from: first, to: second }] }
-          - run: kubectl exec second -- cat /data/diary
-        view: { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
+          - fault: { type: containerKill, namespace: default, pod: $POD(site), container: site }
+        view: *inside
         subject: [podVolume]
         lines: *emptyDir
-        play: [teardown, volume, start]
+        play: [crash, restart]
         says:
-          en: The diary has only the new line. The old emptyDir went with its pod.
-          zh-CN: 日记只有新写的一行，旧的 emptyDir 随 Pod 一起删除了。
-        goal:
-          ran: { command: cat, output: { equals: second was here } }
+          en: The review is still there, because the pod is the same.
+          zh-CN: 评价还在，因为 Pod 还是原来那个。
+        goal: *reviewed
 
   - name: { en: Ask for storage, zh-CN: 申请存储 }
     text:
-      en: Lasting storage must be separate from the pod. We ask for it with a **PersistentVolumeClaim** (PVC), or claim, which says how much we need. [Our claim](#cluster-claim) is `Pending`, because the disk is made only when a pod needs it.
-      zh-CN: 要长久保存，存储就得独立于 Pod。我们用 **PVC**（持久卷申领）来申请，写明要多大。[这个 PVC](#cluster-claim) 暂时处于 `Pending`，因为要等有 Pod 用到它，才会创建磁盘。
+      en: Ask for lasting storage with a **PersistentVolumeClaim**, or [claim](#cluster-claim).
+      zh-CN: 想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
     aside:
       en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed.
       zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
-      - &deleteFirst
-        run: kubectl delete pod first
       - apply: claim.yaml
-    since: 2
     view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
     cause: none
     subject: [claim]
@@ -186,39 +226,40 @@ stops:
 
   - name: { en: A disk is made, zh-CN: 制备磁盘 }
     text:
-      en: We start a pod that names the claim. The cluster gets [a disk](#cluster-volume) from the cloud, and records it as a **PersistentVolume** (PV). [Claim](#cluster-claim) and [PV](#cluster-volume) now belong together, and show `Bound`.
-      zh-CN: 启动一个引用该 PVC 的 Pod。集群向云平台要来一块[磁盘](#cluster-volume)，并把它记为一个 **PV**（持久卷）。[PVC](#cluster-claim) 与 [PV](#cluster-volume) 从此一对一绑定，状态变为 `Bound`。
+      en: Your pod now names the claim, and Ann writes again.
+      zh-CN: 让你的 Pod 改用这个 PVC，再请 Ann 重写一次评价。
     aside:
-      en: The disk is created by the StorageClass’s plugin, a **CSI driver**. This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
-      zh-CN: 磁盘由 StorageClass 指定的存储插件，即 **CSI 驱动**创建，这叫动态制备。静态制备则由管理员事先建好 PV，它在被申领之前是 `Available`。
+      en: The StorageClass’s plugin, a **CSI driver**, creates the disk. The cluster records it as a **PersistentVolume** (PV). This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
+      zh-CN: 磁盘由 StorageClass 指定的存储插件，即 **CSI 驱动**创建，集群把它记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，它在被申领之前是 `Available`。
     keywords: [CSI, dynamic provisioning, static provisioning, Bound, Available, 动态供应]
     do:
-      - { apply: pod.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
+      - { apply: site.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
+      - *review
     view: *storage
     cause: none
     subject: [volume]
     lines: 'persistentVolumeClaim: {claimName: data}'
     play: [provisionDynamic, attach, start]
     says:
-      en: The pod names the claim, the claim is bound to a PV, and the disk holds the data.
-      zh-CN: Pod 引用 PVC，PVC 绑定 PV，数据存在磁盘上。
+      en: The claim has got a disk, and the review is on it.
+      zh-CN: PVC 得到了一块磁盘，评价就存在上面。
     goal:
       - objects: { kind: pv, count: 1, where: { status.phase: Bound } }
-      - output: { of: kubectl exec first -- cat /data/diary, equals: first was here }
+      - *reviewed
 
   - name: { en: A pod on another node, zh-CN: 另一个节点上的 Pod }
     text:
-      en: Delete the pod. We then start [another](pods/default/second) on node-2, with the same claim. The disk is not a part of any node, so it can follow. [The diary](#volume-file) now has a line from each pod.
-      zh-CN: 删掉这个 Pod。我们再用同一个 PVC，在 node-2 上启动[另一个](pods/default/second)。磁盘不属于任何节点，可以跟着过去。现在[日记](#volume-file)里两个 Pod 写的内容都在。
+      en: That disk is a **PersistentVolume**. Now move your site to node-2, and watch [the window](#visitor-window).
+      zh-CN: 这块磁盘叫**持久卷**（PV）。现在把网站搬到 node-2，留意[访客的窗口](#visitor-window)。
     aside:
       en: A cloud disk can follow only within its **zone**, or data centre. A **hostPath** volume, which is a directory of the node itself, would have stayed behind on node-1.
       zh-CN: 云盘只能在同一个**可用区**，也就是同一个数据中心里挂接。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
     poll:
-      question: { en: A new pod on node-2 takes over the claim. What does it find?, zh-CN: node-2 上的新 Pod 接着用这个 PVC，会看到什么？ }
+      question: { en: What does a new pod on node-2 find?, zh-CN: node-2 上的新 Pod 会看到什么？ }
       options:
         - { en: 'A new, empty disk', zh-CN: 一块新的空磁盘 }
         - { en: 'The same disk, wiped', zh-CN: 被清空的原磁盘 }
-        - { en: The old diary, zh-CN: 原来的日记 }
+        - { en: The disk with the review, zh-CN: 存着评价的磁盘 }
       right: 2
       whyNot:
         - en: The claim is still bound to the same disk, so no new disk is made.
@@ -226,55 +267,55 @@ stops:
         - en: Deleting a pod does not erase the disk of its claim, and neither does attaching that disk to another node.
           zh-CN: 删除 Pod 不会清空 PVC 的磁盘，把磁盘挂接到别的节点也不会。
     do:
-      - *deleteFirst
-      - { apply: pod.yaml, replace: [{ from: first, to: second }, { from: node-1, to: node-2 }] }
+      - { apply: site.yaml, replace: [{ from: node-1, to: node-2 }] }
     view: *storage
     cause: none
-    subject: [volume]
+    subject: [volume, visitorWindow]
     play: [detach, attach, start]
     says:
-      en: A new pod on another node finds what the first pod wrote.
-      zh-CN: 另一个节点上的新 Pod，读到了第一个 Pod 写的内容。
+      en: The disk follows, and visitors read Ann’s review again.
+      zh-CN: 磁盘跟了过去，访客又读到了 Ann 的评价。
     goal:
-      output: { of: kubectl exec second -- cat /data/diary, matches: 'first was here\nsecond was here' }
+      - objects: { kind: pods, every: true, where: { spec.nodeName: node-2 } }
+      - *reviewed
 
   - name: { en: Access modes, zh-CN: 访问模式 }
     deeper: true
     text:
-      en: Can [a third pod](pods/default/third) share the storage from node-1? That depends on the **access mode** of [the claim](#cluster-claim). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
-      zh-CN: node-1 上的[第三个 Pod](pods/default/third) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
+      en: Can [a second pod](pods/default/guest) share the storage from node-1? That depends on the **access mode** of [the claim](#cluster-claim). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
+      zh-CN: node-1 上的[另一个 Pod](pods/default/guest) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
     keywords: [RWO, RWX, ROX, Multi-Attach error, 共享存储]
     label: ReadWriteOnce
     do:
-      - &third { apply: pod.yaml, replace: [{ from: second, to: third }, { from: node-2, to: node-1 }] }
+      - apply: pod.yaml
     view: *storage
     cause: none
-    subject: [pods/default/third]
+    subject: [pods/default/guest]
     lines: 'accessModes: [ReadWriteOnce]'
     play: [bind, multiAttach]
     says:
       en: The disk is attached to node-2, so the pod on node-1 cannot start.
       zh-CN: 磁盘正挂接在 node-2 上，node-1 上的 Pod 启动不了。
     goal:
-      - objects: { kind: pod, name: third, where: { status.phase: Pending } }
-      - output: { of: kubectl describe pod third, contains: FailedAttachVolume }
+      - objects: { kind: pod, name: guest, where: { status.phase: Pending } }
+      - output: { of: kubectl describe pod guest, contains: FailedAttachVolume }
     choices:
       - label: ReadWriteMany
         cause: none
         do:
-          - run: kubectl delete -f pod.yaml -f claim.yaml
-          - run: kubectl apply -f cephfs.yaml -f shared-claim.yaml -f pod.yaml
-          - *third
-        subject: [pods/default/third]
+          - run: kubectl delete deployment/site pvc/data
+          - run: kubectl apply -f cephfs.yaml -f shared-claim.yaml -f site.yaml
+          - apply: pod.yaml
+        subject: [pods/default/guest]
         lines: |
           storageClassName: cephfs
           accessModes: [ReadWriteMany]
         play: [provisionDynamic, start]
         says:
-          en: On a new, shared volume, pods on both nodes write to one diary.
-          zh-CN: 换成新的共享卷后，两个节点上的 Pod 写的是同一本日记。
+          en: On a new, shared volume, pods on both nodes write to one page.
+          zh-CN: 换成新的共享卷后，两个节点上的 Pod 写的是同一个网页。
         goal:
-          output: { of: kubectl exec third -- cat /data/diary, matches: 'second was here\nthird was here' }
+          output: { of: 'curl -s 203.0.113.2', contains: Bob }
 
   - name: { en: Reclaim policies, zh-CN: 回收策略 }
     deeper: true
@@ -284,29 +325,30 @@ stops:
     keywords: [Retain, Recycle, Released, persistentVolumeReclaimPolicy]
     label: Retain
     do:
+      - &closed { visitors: { service: site, rate: 0 } }
       # The PV is named after the UID of its claim, which may change when an earlier action does.
       - run: kubectl patch pv pvc-27de0303-a9ab-4c0a-9ab0-5a965fbdf500 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
       - &deleteAll
-        run: kubectl delete pod/second pod/third pvc/data
+        run: kubectl delete deployment/site pod/guest pvc/data
       - apply: claim.yaml
     view: *storage
     cause: none
     subject: [volume]
     play: [gone, detach]
     says:
-      en: With Retain, the PV is Released and keeps the diary. Delete would have destroyed it.
-      zh-CN: 用 Retain，PV 变为 Released，日记还在；用 Delete 就销毁了。
+      en: With Retain, the PV is Released and keeps the review. Delete would have destroyed it.
+      zh-CN: 用 Retain，PV 变为 Released，评价还在；用 Delete 就销毁了。
     goal:
       objects: { kind: pv, where: { status.phase: Released } }
     choices:
       - label: Delete
         cause: none
-        do: [*deleteAll, { apply: claim.yaml }]
+        do: [*closed, *deleteAll, { apply: claim.yaml }]
         subject: [claim]
         play: [gone, detach]
         says:
-          en: The PV, the disk and the diary are gone. The new claim starts with nothing.
-          zh-CN: PV、磁盘和日记都没了，新的 PVC 只能从头开始。
+          en: The PV, the disk and the review are gone. The new claim starts with nothing.
+          zh-CN: PV、磁盘和评价都没了，新的 PVC 只能从头开始。
         goal: *noVolume
 
   - name: { en: Delete the old disk, zh-CN: 删除旧磁盘 }
@@ -328,8 +370,8 @@ stops:
   - name: { en: What survives?, zh-CN: 哪些数据保得住 }
     deeper: true
     text:
-      en: Volumes differ in the losses that they survive. [A Deployment](deployments.apps/default/diary) starts our program on node-1, and then something is destroyed. We mark a dead node as out of service, which frees its cloud disks without further waiting.
-      zh-CN: 不同的卷，经得起的损失也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动我们的程序，随后我们毁掉一样东西。节点断电后，我们把它标记为停用，让它的云盘不必再等就能解除挂接。
+      en: Volumes differ in the losses that they survive. [A Deployment](deployments.apps/default/diary) starts a program on node-1 that keeps a diary, and then something is destroyed. We mark a dead node as out of service, which frees its cloud disks without further waiting.
+      zh-CN: 不同的卷，经得起的损失也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动一个写日记的程序，随后我们毁掉一样东西。节点断电后，我们把它标记为停用，让它的云盘不必再等就能解除挂接。
     knobs:
       - name: volume
         label: { en: The diary is in, zh-CN: 日记存放在 }
@@ -405,5 +447,5 @@ quiz:
       because: { en: 'The claim is a separate object, and still holds its PV.', zh-CN: PVC 是独立的对象，仍然绑定着 PV。 }
     - text: { en: 'It stays, and the PV is Released', zh-CN: 保留，PV 变为 Released }
       because: { en: A PV is released only when its claim is gone., zh-CN: 只有 PVC 不在了，PV 才会被释放。 }
-lesson: data-that-stays
+lesson: site-uploads
 docs: /docs/concepts/storage/persistent-volumes/

@@ -1,101 +1,86 @@
 id: check-crash-loop
-# Each variant has another mistake: in the probe, the Service's selector, or its target port.
+revision: 2
+# Each variant has another mistake: in the command, in the name of a key, or in the image's tag.
 variables:
-  PROBE: [8080, 5678, 5678]
-  SELECTED: [site, stie, site]
-  TARGET: [5678, 5678, 5768]
-  WRONG: ['port: 8080', 'app: stie', 'targetPort: 5768']
-  RIGHT: ['port: 5678', 'app: site', 'targetPort: 5678']
+  PROGRAM: [redis-servre, redis-server, redis-server]
+  KEY: [size, siez, size]
+  TAG: [7, 7, 77]
+  WRONG: [redis-servre, 'key: siez', 'redis:77']
+  RIGHT: [redis-server, 'key: size', 'redis:7']
 title:
   en: 'Check: find the mistake'
   zh-CN: 检验：找出错误
 about:
-  en: Find out why your site does not work, and repair it.
-  zh-CN: 查出网站为什么不能用，并把它修好。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Find out why a pod does not run, and repair it.
+  zh-CN: 查出 Pod 为什么运行不起来，并把它修好。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 
 files:
-  - name: site.yaml
+  - name: cache.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: site
+        name: cache
       spec:
-        replicas: 2
         selector:
           matchLabels:
-            app: site
+            app: cache
         template:
           metadata:
             labels:
-              app: site
+              app: cache
           spec:
             containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
+              - name: cache
+                image: redis:$TAG
+                command: [$PROGRAM]
                 env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-                livenessProbe:
-                  httpGet:
-                    path: /
-                    port: $PROBE
-                  periodSeconds: 5
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: site
-      spec:
-        type: LoadBalancer
-        selector:
-          app: $SELECTED
-        ports:
-          - port: 80
-            targetPort: $TARGET
-            nodePort: 30080
+                  - name: SIZE
+                    valueFrom:
+                      configMapKeyRef:
+                        name: cache
+                        key: $KEY
 
 setup:
-  - apply: site.yaml
+  - run: kubectl create configmap cache --from-literal=size=64mb
+  - apply: cache.yaml
 
 tasks:
   - ask:
-      en: Since somebody edited `site.yaml`, visitors of your site get errors. There is one mistake. Find it and repair it. Keep the liveness probe.
-      zh-CN: 有人改过 `site.yaml` 之后，访问你的网站就会出错。错误只有一处，请找出来并修好。存活探针要保留。
+      en: '`cache` does not run. Find the one mistake, and repair it.'
+      zh-CN: '`cache` 运行不起来。错误只有一处，请找出来并修好。'
     wanted:
-      en: Two ready pods with a liveness probe that succeeds, and a Service that reaches them.
-      zh-CN: 两个就绪的 Pod，存活探针能成功，Service 也能通到它们。
+      en: A ready pod of `cache`, and no broken one.
+      zh-CN: '`cache` 有就绪的 Pod，没有出错的 Pod。'
     goal:
-      - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: 2 }, every: true }
-      - objects: { kind: pods, selector: app=site, where: { 'spec.containers[0].livenessProbe': { matches: '"port":5678\b' } }, every: true }
-      - connects: { port: 30080, reaches: app=site }
+      objects:
+        kind: pods
+        selector: app=cache
+        where: { 'spec.containers[0].image': { contains: redis }, 'status.conditions[type=Ready].status': 'True' }
+        every: true
     hints:
       - text:
-          en: 'Begin with the pods: do they restart? If so, read their events. If not, see whether the Service leads to them, and to which port.'
-          zh-CN: 先看 Pod：它们在反复重启吗？如果是，就读它们的事件；如果不是，就看 Service 有没有通到它们，通到哪个端口。
+          en: Has the program ever run? If not, it has no log, and only the events can tell.
+          zh-CN: 程序运行过吗？如果没有，就不会有日志，只能去看事件。
       - text:
-          en: 'These show both: `$ kubectl describe pods` and `$ kubectl describe service site`'
-          zh-CN: 这两条命令可以查看：`$ kubectl describe pods` 和 `$ kubectl describe service site`
-      - when: { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].livenessProbe': { exists: false } } } }
-        text:
-          en: The probe is gone, so nothing would notice a site that hangs. Put it back, with port 5678.
-          zh-CN: 探针没有了，网站卡死也不会有谁发现。请把它加回去，端口用 5678。
+          en: Type `$ kubectl events --types=Warning`
+          zh-CN: 输入 `$ kubectl events --types=Warning`
       - text:
-          en: 'Your site has the label `app: site` and listens on 5678. Change `$WRONG` to `$RIGHT`, and apply.'
-          zh-CN: '网站的标签是 `app: site`，监听的是 5678。把 `$WRONG` 改成 `$RIGHT`，再应用。'
+          en: 'Change `$WRONG` to `$RIGHT`, and apply.'
+          zh-CN: '把 `$WRONG` 改成 `$RIGHT`，再应用。'
     solution:
-      apply: site.yaml
+      apply: cache.yaml
       replace: [{ from: $WRONG, to: $RIGHT }]
     nearMisses:
-      - actions: { apply: site.yaml }
-      - actions: { run: kubectl delete pods -l app=site }
+      - actions: { apply: cache.yaml }
+      - actions: { run: kubectl delete pods -l app=cache }
 
 debrief:
-  en: A file can be accepted and still be wrong. Look at the pods, then at their events, and then at the Service.
-  zh-CN: 文件被接受了，不代表它没有错。先看 Pod，再看它们的事件，最后看 Service。
+  en: A file can be accepted and still be wrong. The events say where.
+  zh-CN: 文件被接受了，不代表它没有错。错在哪里，事件会告诉你。
 ability:
-  en: Find and repair the mistake that keeps a site from working.
-  zh-CN: 找出并修好让网站无法工作的错误。
+  en: Repair a pod that does not start.
+  zh-CN: 修好启动不了的 Pod。
 docs: /docs/tasks/debug/debug-application/debug-pods/

@@ -1,114 +1,87 @@
 id: check-rolling-update
+revision: 2
 variables:
-  GOOD: ['1.0', '1.0.0', '0.2.3']
-  BAD: ['9.9.9', '1.999', '99']
-  COUNT: [4, 5, 3]
+  APP: [tickets, timetable, weather]
+  COUNT: [4, 2, 3]
 title:
-  en: 'Check: a release that is stuck'
-  zh-CN: 检验：卡住的发布
+  en: 'Check: an update without a gap'
+  zh-CN: 检验：更新不留空档
 about:
-  en: Get your site out of an update that cannot finish.
-  zh-CN: 让网站摆脱一次无法完成的更新。
-cluster: { behaviorVersion: 11, nodes: 3 }
+  en: Update an application whose last release turned visitors away.
+  zh-CN: 上一次发布把访客挡在了门外，这次请你来更新。
+cluster: { behaviorVersion: 12, nodes: 3 }
 view: { name: cluster, layers: [versions] }
 
 files:
-  - name: site.yaml
+  - name: $APP.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: site
+        name: $APP
       spec:
         replicas: $COUNT
+        strategy:
+          type: Recreate
         selector:
           matchLabels:
-            app: site
+            app: $APP
         template:
           metadata:
             labels:
-              app: site
+              app: $APP
           spec:
             containers:
-              - name: site
-                image: hashicorp/http-echo:$BAD
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: site
-      spec:
-        type: LoadBalancer
-        selector:
-          app: site
-        ports:
-          - port: 80
-            targetPort: 5678
-            nodePort: 30080
+              - name: web
+                image: nginx:1.27
+                readinessProbe:
+                  httpGet: {path: /, port: 80}
+                lifecycle:
+                  preStop:
+                    sleep: {seconds: 3}
 
 setup:
-  - run: kubectl apply -f before.yaml
-    files:
-      - name: before.yaml
-        text: |
-          apiVersion: apps/v1
-          kind: Deployment
-          metadata:
-            name: site
-          spec:
-            replicas: $COUNT
-            selector:
-              matchLabels:
-                app: site
-            template:
-              metadata:
-                labels:
-                  app: site
-              spec:
-                containers:
-                  - name: site
-                    image: hashicorp/http-echo:$GOOD
-                    env:
-                      - name: ECHO_TEXT
-                        value: Hello from my site
-  - apply: site.yaml
+  - apply: $APP.yaml
+  - run: kubectl expose deployment $APP --port=80 --type=LoadBalancer
+  - visitors: { service: $APP, rate: 5 }
 
 tasks:
   - ask:
-      en: A colleague has released a new version of your site, and the update is stuck. Bring all $COUNT pods back to the version that worked, with no broken pod left.
-      zh-CN: 同事给你的网站发布了新版本，更新却卡住了。请让 $COUNT 个 Pod 都回到之前能用的版本，不要留下有问题的 Pod。
+      en: The last update of `$APP` turned visitors away. Update it to `nginx:1.28`, without a failed visit.
+      zh-CN: '`$APP` 上一次更新时，有访客被拒之门外。请把它更新到 `nginx:1.28`，不让一次访问失败。'
+    tryAgain: files
     wanted:
-      en: Exactly $COUNT pods of `site`, all ready and with the image that they had before.
-      zh-CN: '`site` 正好有 $COUNT 个 Pod，全部就绪，用的是更新前的镜像。'
+      en: All pods run `nginx:1.28`, and no visit has failed.
+      zh-CN: 所有 Pod 都运行 `nginx:1.28`，而且没有一次访问失败。
     goal:
-      - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].image': { matches: 'http-echo:$GOOD$' } } }
-      - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT, every: true }
+      - traffic: { service: $APP, failed: { max: 0 }, since: task }
+      - objects:
+          kind: pods
+          selector: app=$APP
+          where: { 'spec.containers[0].image': 'nginx:1.28', 'status.conditions[type=Ready].status': 'True' }
+          every: true
     hints:
       - text:
-          en: Deleting the broken pods does not help, because the Deployment still asks for the new version. It never goes back by itself.
-          zh-CN: 删除有问题的 Pod 没有用，因为 Deployment 要的仍然是新版本。它不会自己退回去。
+          en: The probe and the pause are there. Read the file again. In which order does it replace the pods?
+          zh-CN: 探针和停止前的等待都有了。再读一遍文件：它是按什么顺序替换 Pod 的？
       - text:
-          en: The Deployment has kept its old ReplicaSet, and can roll back to it. You could also write the old pods’ image into the file.
-          zh-CN: Deployment 还留着旧的 ReplicaSet，可以回滚过去。也可以把旧 Pod 的镜像写回文件里。
-      - text:
-          en: Type `$ kubectl rollout undo deployment site`
-          zh-CN: 输入 `$ kubectl rollout undo deployment site`
+          en: '`Recreate` stops all old pods first. Write `type: RollingUpdate` and the new image, and apply.'
+          zh-CN: '`Recreate` 会先停掉全部旧 Pod。写上 `type: RollingUpdate` 和新的镜像，再应用。'
     solution:
-      run: kubectl rollout undo deployment site
+      apply: $APP.yaml
+      replace:
+        - &image { from: 'nginx:1.27', to: 'nginx:1.28' }
+        - &rolling { from: 'type: Recreate', to: 'type: RollingUpdate' }
     alternatives:
-      - apply: site.yaml
-        replace: [{ from: 'http-echo:$BAD', to: 'http-echo:$GOOD' }]
+      - { apply: $APP.yaml, replace: [*image, { from: "  strategy:\n    type: Recreate\n", to: '' }] }
     nearMisses:
-      - actions: { apply: site.yaml }
-      - actions: { run: kubectl rollout restart deployment site }
+      - actions: { apply: $APP.yaml, replace: [*image] }
+      - actions: { apply: $APP.yaml, replace: [*rolling] }
 
 debrief:
-  en: A bad version stops a rolling update halfway, and the old pods go on serving. It stays stuck until you ask for a version that works.
-  zh-CN: 有问题的版本会让滚动更新停在半路，旧 Pod 则继续提供服务。在你换成能用的版本之前，它会一直卡着。
+  en: Recreate leaves a gap. A rolling update always keeps ready pods.
+  zh-CN: Recreate 会留下空档。滚动更新则始终留着就绪的 Pod。
 ability:
-  en: Take a stuck update back to the version that worked.
-  zh-CN: 把卡住的更新退回到能用的版本。
+  en: Update without a gap.
+  zh-CN: 更新应用而不中断服务。
 docs: /docs/concepts/workloads/controllers/deployment/

@@ -1,81 +1,82 @@
 id: check-service-types
+revision: 2
 variables:
   PORT: [8080, 8000, 9000]
 title:
   en: 'Check: one address for visitors'
   zh-CN: 检验：给访客一个地址
 about:
-  en: Publish your site at an address that belongs to no node.
-  zh-CN: 用一个不属于任何节点的地址发布你的网站。
-cluster: { behaviorVersion: 11, nodes: 3 }
+  en: Publish an application at an address that belongs to no node.
+  zh-CN: 用一个不属于任何节点的地址发布应用。
+cluster: { behaviorVersion: 12, nodes: 3 }
 view: { name: cluster, layers: [addresses] }
 
 files:
-  - name: site.yaml
+  - name: library.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: site
+        name: library
       spec:
         replicas: 2
         selector:
           matchLabels:
-            app: site
+            app: library
         template:
           metadata:
             labels:
-              app: site
+              app: library
           spec:
             containers:
-              - name: site
+              - name: library
                 image: hashicorp/http-echo:1.0
                 env:
                   - name: ECHO_TEXT
-                    value: Hello from my site
+                    value: The town library
       ---
       apiVersion: v1
       kind: Service
       metadata:
-        name: site
+        name: library
       spec:
         type: NodePort
         selector:
-          app: site
+          app: library
         ports:
           - port: 80
             targetPort: 5678
             nodePort: 30080
 
 setup:
-  - apply: site.yaml
+  - apply: library.yaml
 
 tasks:
   - ask:
-      en: Visitors reach your site at the address of a node, and that node may fail. Give them one address outside the cluster that belongs to no node. It must answer on port $PORT.
-      zh-CN: 访客现在通过某个节点的地址访问你的网站，可这个节点可能出故障。请给他们一个集群外可用、又不属于任何节点的地址，端口是 $PORT。
+      en: A library’s posters say port $PORT, at one address that belongs to no node. Make that true.
+      zh-CN: 图书馆的海报上写着：只有一个地址，不属于任何节点，端口是 $PORT。请把它变成现实。
     checklist:
       - text:
-          en: Your site has an outside address of its own
-          zh-CN: 网站有了自己的外部地址
+          en: It has such an address
+          zh-CN: 有了这样一个地址
         goal:
-          objects: { kind: services, where: { spec.selector.app: site, 'status.loadBalancer.ingress[0].ip': { exists: true } } }
+          objects: { kind: services, where: { spec.selector.app: library, 'status.loadBalancer.ingress[0].ip': { exists: true } } }
         unmet:
-          - en: No Service of your site has an EXTERNAL-IP yet.
-            zh-CN: 网站还没有哪个 Service 拿到 EXTERNAL-IP。
+          - en: No Service of the library has an EXTERNAL-IP yet.
+            zh-CN: 图书馆还没有哪个 Service 拿到 EXTERNAL-IP。
       - text:
-          en: Port $PORT of that address leads to your site
-          zh-CN: 这个地址的 $PORT 端口通向网站
+          en: Port $PORT answers
+          zh-CN: $PORT 端口有响应
         needs: [1]
         goal:
-          - objects: { kind: services, where: { spec.type: LoadBalancer, spec.selector.app: site, 'spec.ports[*].port': $PORT } }
-          - objects: { kind: services, where: { spec.type: LoadBalancer, spec.selector.app: site, 'spec.ports[port=$PORT].targetPort': 5678 } }
-          - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' } }
+          - objects: { kind: services, where: { spec.type: LoadBalancer, spec.selector.app: library, 'spec.ports[*].port': $PORT } }
+          - objects: { kind: services, where: { spec.type: LoadBalancer, spec.selector.app: library, 'spec.ports[port=$PORT].targetPort': 5678 } }
+          - objects: { kind: pods, selector: app=library, where: { 'status.conditions[type=Ready].status': 'True' } }
         unmet:
           - en: Nothing answers on port $PORT of that address.
             zh-CN: 这个地址的 $PORT 端口没有响应。
-          - en: The Service does not forward to port 5678, on which your site listens.
-            zh-CN: Service 没有把请求转到网站监听的 5678 端口。
+          - en: The Service does not forward to port 5678, on which the library listens.
+            zh-CN: Service 没有把请求转到程序监听的 5678 端口。
           - null
     hints:
       - text:
@@ -88,22 +89,22 @@ tasks:
           en: 'In the Service, write `type: LoadBalancer` and `port: $PORT`. Then click **Apply**.'
           zh-CN: '在 Service 里写上 `type: LoadBalancer` 和 `port: $PORT`，再点击**应用**。'
     solution:
-      apply: site.yaml
+      apply: library.yaml
       replace:
         - &type { from: 'type: NodePort', to: 'type: LoadBalancer' }
         - { from: '- port: 80', to: '- port: $PORT' }
     alternatives:
-      - run: kubectl expose deployment site --name=public --type=LoadBalancer --port=$PORT --target-port=5678
+      - run: kubectl expose deployment library --name=public --type=LoadBalancer --port=$PORT --target-port=5678
     nearMisses:
-      - actions: { apply: site.yaml }
+      - actions: { apply: library.yaml }
         fails: 1
-      - actions: { apply: site.yaml, replace: [*type] }
+      - actions: { apply: library.yaml, replace: [*type] }
         fails: 2
 
 debrief:
-  en: A LoadBalancer Service gets one address in front of all the nodes. Visitors call its `port`, and need not know any node.
-  zh-CN: LoadBalancer 类型的 Service 在所有节点前面有一个统一的地址。访客访问它的 `port` 就行，不必知道任何节点。
+  en: A load balancer has its own address. Visitors call the Service’s `port` there.
+  zh-CN: 负载均衡器有自己的地址。访客在那里访问的是 Service 的 `port`。
 ability:
-  en: Publish a site at an outside address that depends on no single node.
-  zh-CN: 用不依赖单个节点的外部地址发布网站。
+  en: Publish an application at one address.
+  zh-CN: 用一个地址发布应用。
 docs: /docs/concepts/services-networking/service/

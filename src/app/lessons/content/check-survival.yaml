@@ -1,39 +1,40 @@
 id: check-survival
+revision: 2
 variables:
   NODE: [node-2, node-3, node-1]
 title:
   en: 'Check: a node may fail'
   zh-CN: 检验：节点可能出故障
 about:
-  en: Prepare your site for the loss of a node.
-  zh-CN: 让你的网站经得起一个节点的故障。
-cluster: { behaviorVersion: 11, nodes: 3 }
+  en: Prepare an application for the loss of a node.
+  zh-CN: 让应用经得起一个节点的故障。
+cluster: { behaviorVersion: 12, nodes: 3 }
 view: cluster
 
 files:
-  - name: site.yaml
+  - name: tickets.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: site
+        name: tickets
       spec:
         replicas: 1
         selector:
           matchLabels:
-            app: site
+            app: tickets
         template:
           metadata:
             labels:
-              app: site
+              app: tickets
           spec:
             nodeName: $NODE
             containers:
-              - name: site
+              - name: tickets
                 image: hashicorp/http-echo:1.0
                 env:
                   - name: ECHO_TEXT
-                    value: Hello from my site
+                    value: Concert tickets
                 readinessProbe:
                   tcpSocket: {port: 5678}
                 lifecycle:
@@ -43,41 +44,41 @@ files:
       apiVersion: v1
       kind: Service
       metadata:
-        name: site
+        name: tickets
       spec:
         type: LoadBalancer
         selector:
-          app: site
+          app: tickets
         ports:
           - port: 80
             targetPort: 5678
             nodePort: 30080
 
 setup:
-  - apply: site.yaml
+  - apply: tickets.yaml
 
 tasks:
   - ask:
-      en: If `$NODE` loses power, your site is gone for good. Change that. Whichever node fails, a pod of your site must already be running on another.
-      zh-CN: 一旦 `$NODE` 断电，你的网站就再也起不来了。请改变这种状况：不管哪个节点出故障，别的节点上都已经有网站的 Pod 在运行。
+      en: If `$NODE` loses power, `tickets` is gone for good. Prepare it for the loss of any node.
+      zh-CN: 一旦 `$NODE` 断电，`tickets` 就再也起不来了。请让它经得起任何一个节点的故障。
     checklist:
       - text:
-          en: Your site has ready pods on at least two nodes
-          zh-CN: 网站在至少两个节点上有就绪的 Pod
+          en: It runs on several nodes
+          zh-CN: 它运行在多个节点上
         goal:
-          - objects: { kind: pods, selector: app=site, where: { spec.nodeName: { not: node-1 }, 'status.conditions[type=Ready].status': 'True' } }
-          - objects: { kind: pods, selector: app=site, where: { spec.nodeName: { not: node-2 }, 'status.conditions[type=Ready].status': 'True' } }
-          - objects: { kind: pods, selector: app=site, where: { spec.nodeName: { not: node-3 }, 'status.conditions[type=Ready].status': 'True' } }
+          - objects: { kind: pods, selector: app=tickets, where: { spec.nodeName: { not: node-1 }, 'status.conditions[type=Ready].status': 'True' } }
+          - objects: { kind: pods, selector: app=tickets, where: { spec.nodeName: { not: node-2 }, 'status.conditions[type=Ready].status': 'True' } }
+          - objects: { kind: pods, selector: app=tickets, where: { spec.nodeName: { not: node-3 }, 'status.conditions[type=Ready].status': 'True' } }
         unmet:
-          - en: No pod of your site would be left if node-1 failed.
-            zh-CN: 如果 node-1 出故障，网站一个 Pod 也不剩。
-          - en: No pod of your site would be left if node-2 failed.
-            zh-CN: 如果 node-2 出故障，网站一个 Pod 也不剩。
-          - en: No pod of your site would be left if node-3 failed.
-            zh-CN: 如果 node-3 出故障，网站一个 Pod 也不剩。
+          - en: No pod would be left if node-1 failed.
+            zh-CN: 如果 node-1 出故障，就一个 Pod 也不剩。
+          - en: No pod would be left if node-2 failed.
+            zh-CN: 如果 node-2 出故障，就一个 Pod 也不剩。
+          - en: No pod would be left if node-3 failed.
+            zh-CN: 如果 node-3 出故障，就一个 Pod 也不剩。
       - text:
-          en: It recovers from the loss of a node
-          zh-CN: 失去一个节点后，网站能恢复
+          en: It recovers
+          zh-CN: 出故障后能恢复
         needs: [1]
         goal:
           trials: { kinds: [nodeLoss] }
@@ -92,23 +93,23 @@ tasks:
           en: 'Write `replicas: 3`, and click **Apply**. The scheduler spreads the pods over the nodes.'
           zh-CN: '写上 `replicas: 3`，再点击**应用**。调度器会把 Pod 分散到各个节点。'
     solution:
-      apply: site.yaml
+      apply: tickets.yaml
       replace:
         - &more { from: 'replicas: 1', to: 'replicas: 3' }
         - &free { from: "      nodeName: $NODE\n", to: '' }
     alternatives:
-      - apply: site.yaml
+      - apply: tickets.yaml
         replace: [{ from: 'replicas: 1', to: 'replicas: 2' }, *free]
     nearMisses:
-      - actions: { apply: site.yaml, replace: [*more] }
+      - actions: { apply: tickets.yaml, replace: [*more] }
         fails: 1
-      - actions: { apply: site.yaml, replace: [*free] }
+      - actions: { apply: tickets.yaml, replace: [*free] }
         fails: 1
 
 debrief:
-  en: Replicas protect a site only if they do not all fail together. Leave the choice of nodes to the scheduler, which spreads them.
-  zh-CN: 副本不会同时出故障，才能保护网站。把选节点的事交给调度器，它会把副本分散开。
+  en: Replicas on one node fail together. Let the scheduler spread them.
+  zh-CN: 同一个节点上的副本会一起倒下。让调度器把它们分散开。
 ability:
-  en: Make a site survive the loss of a node.
-  zh-CN: 让网站经得起一个节点的故障。
+  en: Survive the loss of a node.
+  zh-CN: 让应用经得起一个节点的故障。
 docs: /docs/concepts/workloads/pods/disruptions/

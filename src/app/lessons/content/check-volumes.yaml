@@ -1,4 +1,5 @@
 id: check-volumes
+revision: 2
 variables:
   APP: [guestbook, comments, photos]
   DIR: [/entries, /posts, /uploads]
@@ -7,9 +8,9 @@ title:
   en: 'Check: files that stay'
   zh-CN: 检验：留得住的文件
 about:
-  en: Keep what your site’s visitors leave when a pod is replaced.
-  zh-CN: 让访客留下的内容在 Pod 替换后依然还在。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Keep a program’s files when its pod is replaced.
+  zh-CN: 让程序的文件在 Pod 替换后依然还在。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [claims] }
 
 files:
@@ -50,54 +51,18 @@ files:
             volumes:
               - name: files
                 emptyDir: {}
-  - name: site.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: site
-      spec:
-        replicas: 2
-        selector:
-          matchLabels:
-            app: site
-        template:
-          metadata:
-            labels:
-              app: site
-          spec:
-            containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: site
-      spec:
-        type: LoadBalancer
-        selector:
-          app: site
-        ports:
-          - port: 80
-            targetPort: 5678
-            nodePort: 30080
 
 setup:
-  - apply: site.yaml
   - apply: $APP.yaml
 
 tasks:
   - ask:
-      en: Your site has a new part, `$APP`, which saves its files in `$DIR`. They are lost whenever its pod is replaced. Make them stay. `$APP.yaml` already asks for a disk.
-      zh-CN: 你的网站多了一个部分 `$APP`，它把文件保存在 `$DIR` 里。可每次 Pod 被替换，文件就丢了。请让它们保留下来。`$APP.yaml` 里已经申请了一块磁盘。
+      en: '`$APP` saves its files in `$DIR`, and loses them with every pod. Make them stay.'
+      zh-CN: '`$APP` 把文件保存在 `$DIR` 里，可每换一次 Pod，文件就丢了。请让它们保留下来。'
     checklist:
       - text:
-          en: The pod of `$APP` runs with a disk that outlives it
-          zh-CN: '`$APP` 的 Pod 正在运行，并使用一块不随它消失的磁盘'
+          en: Its pod has a lasting disk
+          zh-CN: 它的 Pod 有一块持久的磁盘
         goal:
           objects:
             kind: pods
@@ -107,8 +72,8 @@ tasks:
           - en: No ready pod of `$APP` uses a claim.
             zh-CN: '`$APP` 还没有使用 PVC 的就绪 Pod。'
       - text:
-          en: A file in `$DIR` is still there in the next pod
-          zh-CN: '`$DIR` 里的文件在下一个 Pod 里还在'
+          en: The next pod finds the files
+          zh-CN: 下一个 Pod 能找到这些文件
         after:
           - kubectl exec deploy/$APP -- sh -c 'echo kept > $DIR/test-note'
           - kubectl delete pods -l app=$APP
@@ -139,9 +104,9 @@ tasks:
         fails: 2
 
 debrief:
-  en: A claim’s disk outlives the pod. It keeps only the files under the path at which it is mounted.
+  en: A claim’s disk outlives the pod. It keeps only what is under its mount path.
   zh-CN: PVC 的磁盘不会随 Pod 消失。但它只保存挂载路径下的文件。
 ability:
-  en: Keep a program’s files when its pod is replaced.
-  zh-CN: 让程序的文件在 Pod 替换后依然保留。
+  en: Keep a program’s files.
+  zh-CN: 保住程序的文件。
 docs: /docs/concepts/storage/persistent-volumes/

@@ -14,7 +14,7 @@ interface ChapterPlan {
 
 const TROUBLESHOOTING = {
   title: { en: 'Troubleshooting', 'zh-CN': '故障排查' },
-  topics: { 'crash-loop': ['detective', 'starts-and-dies', 'debugging-tools'], unreachable: ['out-of-reach', 'a-lost-name'] },
+  topics: { 'crash-loop': ['site-crash', 'detective', 'starts-and-dies', 'debugging-tools'], unreachable: ['out-of-reach', 'a-lost-name'] },
   closing: ['no-pods-at-all', 'a-reason-per-node', 'a-silent-part', 'challenge-repair'],
 } as const;
 
@@ -60,7 +60,7 @@ const PLAN = [
     title: { en: 'Reaching an application', 'zh-CN': '访问应用' },
     topics: {
       dns: ['service-discovery', 'three-tiers'],
-      'service-types': ['sticky-sessions', 'special-services', 'from-outside'],
+      'service-types': ['site-address', 'sticky-sessions', 'special-services', 'from-outside'],
       ingress: ['one-address-for-all', 'a-share-for-the-new'],
       'kube-proxy': ['kube-proxy-modes'],
     },
@@ -69,7 +69,7 @@ const PLAN = [
   {
     title: { en: 'Updating and scaling', 'zh-CN': '更新与扩缩' },
     topics: {
-      'rolling-update': ['rolling-update', 'no-request-lost'],
+      'rolling-update': ['site-release', 'rolling-update', 'no-request-lost'],
       releases: [],
       'pod-deletion': [],
       probes: ['three-probes'],
@@ -101,7 +101,7 @@ const PLAN = [
   },
   {
     title: { en: 'Storage', 'zh-CN': '存储' },
-    topics: { volumes: ['data-that-stays', 'volumes-by-hand', 'data-that-follows'] },
+    topics: { volumes: ['site-uploads', 'data-that-stays', 'volumes-by-hand', 'data-that-follows'] },
     closing: ['challenge-uploads'],
   },
   {
@@ -141,7 +141,11 @@ const PLAN = [
     closing: ['challenge-operator'],
   },
   TROUBLESHOOTING,
-  { title: { en: 'The last project', 'zh-CN': '结课项目' }, topics: { survival: ['will-it-survive'] }, closing: ['challenge-project'] },
+  {
+    title: { en: 'The last project', 'zh-CN': '结课项目' },
+    topics: { survival: ['opening-night', 'will-it-survive'] },
+    closing: ['challenge-project'],
+  },
 ] as const satisfies readonly ChapterPlan[];
 
 type KeysOfEach<T> = T extends unknown ? keyof T : never;

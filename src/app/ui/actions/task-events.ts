@@ -7,10 +7,13 @@ import { useCluster } from '#app/state/clusters/current.ts';
 import { markAtRest } from '#app/state/playback.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 
-/** Returns the open task's next event, if it has one left. */
-export function nextEvent({ lesson, at, solved, prediction }: LessonState, { model, status, preview }: WorldState): Act | undefined {
+/** Returns the open task's next event, if it has one left. A lost try gets no more. */
+export function nextEvent(
+  { lesson, at, solved, prediction, feedback }: LessonState,
+  { model, status, preview }: WorldState,
+): Act | undefined {
   const task = lesson?.tasks[at];
-  const isOpen = task?.kind === 'deed' && !solved && !prediction && status === 'ready' && !preview;
+  const isOpen = task?.kind === 'deed' && !solved && !prediction && !feedback?.isTryLost && status === 'ready' && !preview;
   return isOpen ? dueEvents(task, model.inputs)[0] : undefined;
 }
 

@@ -20,7 +20,7 @@ export function useTaskEvents(): void {
   const due = useWorld((worldState) => {
     const { playing, busy, held, model } = worldState;
     const isAtRest = !playing && !busy && !held && model.position >= model.endPosition;
-    return isAtRest && !isMoving && !state.isBusy ? nextEvent(state, worldState) : undefined;
+    return isAtRest && !isMoving && !state.isBusy && !state.isJudging ? nextEvent(state, worldState) : undefined;
   });
 
   useEffect(() => {

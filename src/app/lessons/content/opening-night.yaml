@@ -1,0 +1,184 @@
+id: opening-night
+title:
+  en: Opening night
+  zh-CN: 开业之夜
+about:
+  en: Keep your site up through its first big evening.
+  zh-CN: 守住你的网站，撑过开业的第一个夜晚。
+cluster: { nodes: 3 }
+view: cluster
+hide: [faults]
+site:
+  stage: uploads
+  fixed: { Deployment/site: [spec.replicas] }
+
+setup:
+  - assume: { visitsPerSecond: 100 }
+  - run: docker build -t student/site:hotfix .
+    files:
+      - name: start.sh
+        text: |
+          exec sleep infinity
+  - run: docker push student/site:hotfix
+  # The pod with the disk would be stuck after the loss of its node, which is another lesson.
+  - run: kubectl cordon node-2
+  - run: kubectl delete pods -l app=uploads
+  - run: kubectl uncordon node-2
+
+tasks:
+  - title: { en: '8 pm: the doors open', zh-CN: 晚上八点，开门迎客 }
+    ask:
+      en: Tonight, one pod can serve 100 visits a second, and each pod costs money. If things go wrong, repair them and press **Try again**. The clock goes back, and your changes stay.
+      zh-CN: 今晚，一个 Pod 每秒能接待 100 次访问，而每个 Pod 都要花钱。要是出了岔子，先修好，再点击**再试一次**：时间会倒回去，你的修改则会保留。
+    events:
+      - visitors: { service: site, rate: 450 }
+        says: { en: Word has got around. 450 visitors a second., zh-CN: 消息传开了，每秒涌来 450 位访客。 }
+      - run: sleep 20
+    tryAgain: changes
+    wanted:
+      en: No visit fails, with at most five pods.
+      zh-CN: 最多用五个 Pod，不让一次访问失败。
+    hints:
+      - when: &tooFew { objects: { kind: deployment, name: site, where: { spec.replicas: { max: 4 } } } }
+        text:
+          en: Your pods cannot serve 450 visits a second. How many would it take?
+          zh-CN: 现有的 Pod 接待不了每秒 450 次访问。算一算，需要几个？
+      - when: { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 6 } } } }
+        text:
+          en: That is more pods than you need, and than you can pay for so far.
+          zh-CN: 用不了这么多 Pod，眼下你也付不起。
+      - text:
+          en: 'In `site.yaml`, give the Deployment `site` `replicas: 5`. Apply, and press **Try again**.'
+          zh-CN: '在 `site.yaml` 里，把 Deployment `site` 改成 `replicas: 5`。应用之后，点击**再试一次**。'
+    goal:
+      - &lossless { traffic: { service: site, rate: { min: 450 }, failed: { max: 0 }, since: task } }
+      - objects: { kind: deployment, name: site, where: { spec.replicas: { max: 5 } } }
+    solution:
+      apply: site.yaml
+      set: { Deployment/site: { spec.replicas: 5 } }
+    alternatives:
+      - run: kubectl scale deployment site --replicas=5
+    nearMisses:
+      - actions: { run: kubectl scale deployment site --replicas=4 }
+      - actions: { run: kubectl scale deployment site --replicas=7 }
+    learned:
+      en: Everyone was served. Business is good, so you can now afford eight pods.
+      zh-CN: 每位访客都接待到了。生意不错，现在你最多用得起八个 Pod。
+
+  - title: { en: '9 pm: all is well', zh-CN: 晚上九点，一切顺利 }
+    ask:
+      en: The crowd stays, and your colleague has had an idea.
+      zh-CN: 人潮还没散，你的同事又有了新点子。
+    events:
+      - run: kubectl set image deployment/site site=student/site:hotfix
+        says: { en: They release a version that never becomes ready., zh-CN: 同事发布了一个始终无法就绪的版本。 }
+      - run: sleep 20
+    tryAgain: changes
+    wanted:
+      en: No visit fails, with at most eight replicas.
+      zh-CN: 最多用八个副本，不让一次访问失败。
+    hints:
+      - &lostReplicas
+        when: *tooFew
+        text:
+          en: The Deployment now has too few replicas. Applying `site.yaml` also sets the number that is written there.
+          zh-CN: 现在 Deployment 的副本太少了。应用 `site.yaml` 时，副本数也会变成文件里写的那个。
+      - text:
+          en: Your probe keeps visitors from the broken pods. But count the good ones. By default, an update may stop a quarter of them at once.
+          zh-CN: 有探针在，访客不会碰到坏掉的 Pod。可是数一数正常的还剩几个：默认情况下，更新一开始就可以停掉其中的四分之一。
+      - text:
+          en: 'Keep a spare replica, or add `strategy: {rollingUpdate: {maxUnavailable: 0}}` below `replicas`. Apply, and press **Try again**.'
+          zh-CN: '可以多留一个副本，也可以在 `replicas` 下面加上 `strategy: {rollingUpdate: {maxUnavailable: 0}}`。应用之后，点击**再试一次**。'
+    goal:
+      - *lossless
+      - &affordable { objects: { kind: deployment, name: site, where: { spec.replicas: { max: 8 } } } }
+    solution:
+      apply: site.yaml
+      set: { Deployment/site: { spec.strategy.rollingUpdate.maxUnavailable: 0 } }
+    alternatives:
+      - run: kubectl scale deployment site --replicas=6
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Deployment/site: { spec.strategy.rollingUpdate.maxSurge: 3 } } }
+      - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 3, spec.strategy.rollingUpdate.maxUnavailable: 0 } } }
+    learned:
+      en: Your probe kept visitors from the broken pods, and enough good ones stayed.
+      zh-CN: 探针没让访客碰到坏掉的 Pod，正常的 Pod 也留够了。
+
+  - title: { en: '10 pm: clean up', zh-CN: 晚上十点，收拾残局 }
+    ask:
+      en: The update is still stuck, and the colleague has gone home.
+      zh-CN: 更新还卡在那里，同事却已经下班了。
+    tryAgain: files
+    wanted:
+      en: Only your own version runs, and no visit fails.
+      zh-CN: 只留下你自己的版本，不让一次访问失败。
+    hints:
+      - *lostReplicas
+      - text:
+          en: Deleted pods come back, because the Deployment still asks for that version. It remembers the one before.
+          zh-CN: 删掉的 Pod 还会回来，因为 Deployment 要的仍是那个版本。不过它还记得上一个版本。
+      - text:
+          en: Type `$ kubectl rollout undo deployment site`
+          zh-CN: 输入 `$ kubectl rollout undo deployment site`
+    goal:
+      - *lossless
+      - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].image': { not: 'student/site:hotfix' } } }
+      - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, every: true }
+    solution:
+      run: kubectl rollout undo deployment site
+    alternatives:
+      - apply: site.yaml
+    nearMisses:
+      - actions: { run: kubectl rollout restart deployment site }
+      - actions: { run: kubectl delete pods -l app=site }
+    learned:
+      en: The broken pods are gone, and no visitor ever knew.
+      zh-CN: 坏掉的 Pod 清走了，访客自始至终都不知情。
+
+  - title: { en: '11 pm: one hour to go', zh-CN: 晚上十一点，最后一小时 }
+    ask:
+      en: What else could go wrong?
+      zh-CN: 还能出什么事呢？
+    events:
+      - fault: { type: nodeStop, node: node-2 }
+        says:
+          en: node-2 loses power. Visits to its pods fail until Kubernetes notices, which you cannot prevent.
+          zh-CN: node-2 断电了。在 Kubernetes 发现之前，发往它上面 Pod 的访问都会失败，这一点谁也避免不了。
+      - run: sleep 60
+    tryAgain: changes
+    wanted:
+      en: After the first minute, no visit fails. At most eight replicas.
+      zh-CN: 最多用八个副本，一分钟之后不再有访问失败。
+    hints:
+      - when: { not: &hit { objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-2 } } } }
+        text:
+          en: On a real night, you would not know which node fails. Let your pods use all three.
+          zh-CN: 现实中你不会知道哪个节点要出故障，请让 Pod 用上全部三个节点。
+      - text:
+          en: Kubernetes replaces a dead node’s pods only after five minutes. Until then, the other nodes’ pods must serve all 450 visits a second.
+          zh-CN: Kubernetes 要过五分钟才替换故障节点上的 Pod。在这之前，每秒 450 次访问全得靠其他节点上的 Pod。
+      - text:
+          en: 'Eight pods leave at least five, whichever node fails. Write `replicas: 8`, apply, and press **Try again**.'
+          zh-CN: '有八个 Pod，不管哪个节点出故障，至少还剩五个。写上 `replicas: 8`，应用之后，点击**再试一次**。'
+    goal:
+      - traffic: { service: site, rate: { min: 450 }, failed: { max: 0 }, since: task, after: 60 }
+      - *affordable
+      - *hit
+    solution:
+      apply: site.yaml
+      set: { Deployment/site: { spec.replicas: 8 } }
+    alternatives:
+      - run: kubectl scale deployment site --replicas=8
+    nearMisses:
+      - actions: { run: kubectl scale deployment site --replicas=6 }
+    learned:
+      en: Midnight. A third of your machines is dark, and every visitor gets your page.
+      zh-CN: 午夜到了。三台机器黑了一台，每位访客照样能看到你的网页。
+
+debrief:
+  en: Your site came through a crowd, a bad release and a lost node. Each time, you had prepared it.
+  zh-CN: 人潮、出错的发布、节点断电，你的网站都挺过来了。每一次，靠的都是你事先的准备。
+ability:
+  en: Prepare a site for a bad night.
+  zh-CN: 让网站提前为各种意外做好准备。
+docs: /docs/concepts/workloads/pods/disruptions/

@@ -1,0 +1,159 @@
+id: site-release
+title:
+  en: A new version, and no visit lost
+  zh-CN: 换上新版本，访问不中断
+about:
+  en: Release the second version of your site while visitors use it.
+  zh-CN: 在访客不断访问的同时，发布网站的第二个版本。
+cluster: { nodes: 3 }
+view: { name: cluster, layers: [versions] }
+site: address
+
+setup:
+  - assume: { startSeconds: 3 }
+
+tasks:
+  - title: { en: Rehearse first, zh-CN: 先彩排一遍 }
+    ask:
+      en: 'Protect your visitors. A container can have `readinessProbe: {httpGet: {path: /, port: 80}}` and `lifecycle: {preStop: {sleep: {seconds: 5}}}`. Apply, then **Try again** rehearses with your changes.'
+      zh-CN: '为了不影响访客，可以给容器加上 `readinessProbe: {httpGet: {path: /, port: 80}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。应用修改之后，点击**再试一次**，就会带着这些修改重新彩排。'
+    predict:
+      - ask:
+          en: As a rehearsal, all pods of your site will be replaced, one by one. Each needs three seconds to start. What do visitors notice?
+          zh-CN: 先彩排一次：把网站的 Pod 逐个换掉，每个新 Pod 启动需要三秒。访客会有什么感觉？
+        options:
+          - text: { en: Some of their visits fail, zh-CN: 有一部分访问失败 }
+            right: true
+            because:
+              en: Without a probe, a pod counts as ready before it can answer.
+              zh-CN: 没有探针，Pod 还不能应答，就已经被当作就绪了。
+          - text: { en: 'Nothing, as old pods wait', zh-CN: 没有感觉，旧 Pod 会等 }
+            because:
+              en: They wait until a new pod counts as ready, and nothing tests that yet.
+              zh-CN: 旧 Pod 只等到新 Pod 算作就绪为止，而现在还没有任何检查。
+          - text: { en: Some visits take longer, zh-CN: 有一部分访问变慢 }
+            because:
+              en: A Service neither waits nor tries another pod.
+              zh-CN: Service 既不会等待，也不会换一个 Pod 重试。
+        experiment:
+          actions: { run: kubectl rollout restart deployment site }
+          goal: { traffic: { service: site, failed: { min: 1 }, seconds: 60 } }
+    events:
+      - run: kubectl rollout restart deployment site
+        says: { en: 'The rehearsal: every pod is replaced.', zh-CN: 彩排开始：所有 Pod 都要换一遍。 }
+    tryAgain: changes
+    wanted:
+      en: No visit fails in the rehearsal.
+      zh-CN: 彩排期间，没有一次访问失败。
+    hints:
+      - when:
+          - &probe { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].readinessProbe': { exists: true } } } }
+          - not: &pause { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].lifecycle.preStop': { exists: true } } } }
+        text:
+          en: The probe protects a pod’s start. Without the pause, the last visits to an old pod still fail.
+          zh-CN: 探针保护的是 Pod 启动的那一刻。没有停止前的等待，发给旧 Pod 的最后几次访问还是会失败。
+      - when: [*pause, { not: *probe }]
+        text:
+          en: The pause protects a pod’s end. Without the probe, new pods get visits too early.
+          zh-CN: 等待保护的是 Pod 停止的那一刻。没有探针，新 Pod 还是会过早收到访问。
+      - text:
+          en: In `site.yaml`, put both lines below `image`, lined up with it. Apply, and press **Try again**.
+          zh-CN: 在 `site.yaml` 里，把这两行写在 `image` 下面，与它对齐。应用之后，点击**再试一次**。
+    goal:
+      - &lossless { traffic: { service: site, failed: { max: 0 }, since: task } }
+      - *probe
+      - *pause
+      - &allReady { objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True', metadata.deletionTimestamp: { exists: false } }, every: true } }
+    solution:
+      apply: site.yaml
+      set:
+        Deployment/site:
+          'spec.template.spec.containers[0].readinessProbe': &http { httpGet: { path: /, port: 80 } }
+          'spec.template.spec.containers[0].lifecycle': &sleep { preStop: { sleep: { seconds: 5 } } }
+    alternatives:
+      - apply: site.yaml
+        set:
+          Deployment/site:
+            'spec.template.spec.containers[0].readinessProbe': { tcpSocket: { port: 80 }, periodSeconds: 2 }
+            'spec.template.spec.containers[0].lifecycle': { preStop: { exec: { command: [sleep, '3'] } } }
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].readinessProbe': *http } } }
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].lifecycle': *sleep } } }
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.readinessProbe': *http } } }
+    learned:
+      en: Not one failed. New pods got visits only once they answered, and old ones answered until no more came.
+      zh-CN: 一次也没有失败。新 Pod 能应答了才收到访问，旧 Pod 则一直应答到不再有访问为止。
+
+  - title: { en: Make version 2, zh-CN: 制作第二个版本 }
+    ask:
+      en: What is new in your shop? Say it in `index.html`, in a line that begins with `NEW`.
+      zh-CN: 你的网店有什么新消息？在 `index.html` 里加一行，以 `NEW` 开头。
+    wanted:
+      en: The registry has your new page, as `student/site:v2`.
+      zh-CN: 镜像仓库里有了新网页的镜像 `student/site:v2`。
+    steps:
+      - text: { en: Build it, zh-CN: 构建镜像 }
+        entries: [1]
+      - text: { en: Push it, zh-CN: 推送镜像 }
+        entries: [2]
+    hints:
+      - text:
+          en: 'Add a line such as `<p>NEW: we deliver</p>`. Then build and push, as you did for version 1.'
+          zh-CN: '比如加上 `<p>NEW：支持外送</p>`，然后像第一个版本那样构建、推送。'
+      - text:
+          en: Type `$ docker build -t student/site:v2 .` and then `$ docker push student/site:v2`
+          zh-CN: 先输入 `$ docker build -t student/site:v2 .`，再输入 `$ docker push student/site:v2`
+    goal:
+      - output: { of: 'docker run --rm student/site:v2 cat /index.html', matches: '(?i)new' }
+      - ran: { command: 'push (docker.io/)?student/site:v2', since: build, exitCode: 0 }
+    solution:
+      - &build
+        run: docker build -t student/site:v2 .
+        append: { index.html: '<p>NEW: we deliver</p>' }
+      - run: docker push student/site:v2
+    nearMisses:
+      - actions: *build
+      - actions: [{ run: 'docker build -t student/site:v2 .' }, { run: 'docker push student/site:v2' }]
+    learned:
+      en: Version 2 waits in the registry. Your visitors still get version 1.
+      zh-CN: 第二个版本已经放进镜像仓库，访客看到的还是第一个版本。
+
+  - title: { en: Now for real, zh-CN: 正式发布 }
+    ask:
+      en: Release version 2, and watch the visitor’s window.
+      zh-CN: 发布第二个版本，留意访客的窗口。
+    tryAgain: files
+    wanted:
+      en: Every visitor gets your news, and no visit fails.
+      zh-CN: 每位访客都看到你的新消息，而且没有一次访问失败。
+    hints:
+      - text:
+          en: A rolling update begins when the pod template changes.
+          zh-CN: Pod 模板一变，滚动更新就开始了。
+      - text:
+          en: 'In `site.yaml`, write `image: student/site:v2`, and apply.'
+          zh-CN: '在 `site.yaml` 里写上 `image: student/site:v2`，然后应用。'
+    goal:
+      - *lossless
+      - objects: { kind: pods, selector: app=site, where: { 'spec.containers[0].image': { matches: 'site:v2$' } }, every: true }
+      - *allReady
+      - traffic: { service: site, page: { matches: '(?i)new' } }
+    solution:
+      apply: site.yaml
+      set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:v2' } }
+    alternatives:
+      - run: kubectl set image deployment/site site=student/site:v2
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:2' } } }
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:v2', spec.strategy: { type: Recreate, rollingUpdate: null } } } }
+    learned:
+      en: For a while, both versions answered. Now only the new one does, and nobody was turned away.
+      zh-CN: 有一阵子，两个版本同时在应答。现在只剩新版本，而且没有一位访客被拒之门外。
+
+debrief:
+  en: A rolling update trusts every pod that is ready. A probe and a pause make that safe.
+  zh-CN: 只要 Pod 就绪，滚动更新就信任它。有了探针和停止前的等待，这份信任才靠得住。
+ability:
+  en: Release a new version without a failed visit.
+  zh-CN: 发布新版本，而不让一次访问失败。
+docs: /docs/concepts/workloads/controllers/deployment/
