@@ -10,6 +10,7 @@ import { expectAccessible } from '../support.ts';
 import { ControlPlane, killProcess, missingPrograms } from './control-plane.ts';
 import { expectPastedNodes } from './pasted-nodes.ts';
 import { buildPackage, createDeployment, createNode, podSpec, reportRunning, scheduledPods, startWatch } from './support.ts';
+import { expectSiteAccepted } from './taken-home.ts';
 
 /** A limit for what hangs, not for what is slow: the machine may be busy. */
 const TIMEOUT_MS = 180_000;
@@ -171,6 +172,9 @@ const STEPS: Readonly<Record<string, (context: Context) => Promise<void>>> = {
       for (const [query, pages] of PAGED_LISTS) expect(await listPages(send, query), query).toEqual(pages);
     }).toPass({ timeout: TIMEOUT_MS });
   },
+
+  'accepts the site that a student takes home from the course': ({ page, plane, url }) =>
+    expectSiteAccepted(page, plane, `${url}simulator/`, expect),
 };
 
 async function runSteps(plane: ControlPlane, url: string): Promise<void> {

@@ -190,8 +190,6 @@ export default {
   over: 'You have finished this lesson. You can keep experimenting with this cluster.',
   nextLesson: 'Skip to the next lesson: {{title}}',
   nextDeeper: 'Go deeper: {{title}}',
-  coreDone: 'That was the last lesson of the core path. The others go deeper: choose the topics that you need.',
-  chooseLesson: 'Choose a lesson',
   allDone: 'That was the last lesson. You can keep experimenting with this cluster.',
   run: 'Run in the terminal',
   unknown: 'There is no lesson “{{id}}”. Click Learn to see them all.',

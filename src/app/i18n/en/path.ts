@@ -10,6 +10,7 @@ export default {
     check: 'Check yourself',
     lesson: 'Next lesson',
     topic: 'Next topic',
+    closing: 'See what you built',
     choose: 'Choose what comes next',
     answer: 'Choose an answer',
     reason: 'Choose a reason',

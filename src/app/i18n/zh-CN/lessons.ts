@@ -184,8 +184,6 @@ export default {
   over: '你已学完这一课，可以继续在这个集群里动手尝试。',
   nextLesson: '直接去下一课：{{title}}',
   nextDeeper: '进阶：{{title}}',
-  coreDone: '这是核心路线的最后一课。其余都是进阶内容，可以按需选学。',
-  chooseLesson: '去选课',
   allDone: '这是最后一课。你可以继续在这个集群里动手尝试。',
   run: '在终端里运行',
   unknown: '没有叫“{{id}}”的课程。点“学习”按钮可以看到全部课程。',

@@ -10,6 +10,7 @@ export default {
     check: '检验一下',
     lesson: '下一课',
     topic: '下一个主题',
+    closing: '看看你的成果',
     choose: '选择接下来学什么',
     answer: '请选择一个答案',
     reason: '请选择一个理由',

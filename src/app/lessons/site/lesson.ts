@@ -17,10 +17,9 @@ interface SitePlan extends Pick<LessonSite, 'stage' | 'fixed'> {
 }
 
 /** Each action has its own files, because the lesson may give the editor other versions of them. */
-function actsThatRun(stage: StageName, [manifest, ...sources]: readonly FileText[]): readonly Act[] {
+export function actsThatRun(stage: StageName, [manifest, ...sources]: readonly FileText[], image = imageAt(stage)): readonly Act[] {
   if (!manifest) return [];
 
-  const image = imageAt(stage);
   const build = [{ command: `docker build -t ${image} .`, files: sources }, { command: `docker push ${image}` }];
   const visitors: Act = { input: { type: 'visitors', kind: 'Service', namespace: 'default', name: 'site', rate: VISITS_PER_SECOND } };
   return [...(image ? build : []), { apply: MANIFEST, text: manifest.text }, ...(hasVisitors(stage) ? [visitors] : [])];

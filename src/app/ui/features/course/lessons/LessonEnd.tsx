@@ -7,7 +7,7 @@ import { builtInLesson } from '#app/lessons/content/built-in.ts';
 import { CORE_PATH, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { seedOf } from '#app/lessons/drills/seed.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
-import { lessonsAfter, nextStep, stepOfLesson, topicCheckedBy } from '#app/lessons/path.ts';
+import { CORE_STEPS, lessonsAfter, nextStep, stepOfLesson, topicCheckedBy } from '#app/lessons/path.ts';
 import { records } from '#app/lessons/progress.ts';
 import { type LessonStanding, standingIn } from '#app/lessons/standing.ts';
 import { isOnPath, useLesson } from '#app/lessons/state.ts';
@@ -15,9 +15,9 @@ import { storedPathProgress } from '#app/lessons/stored-place.ts';
 import { storedIds } from '#app/lessons/stored-progress.ts';
 import { splitVariantId } from '#app/lessons/variant.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
-import { openLessonMenu } from '#app/ui/actions/course-menu.ts';
+import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { goToCheckTask, goToStep, labelOfStep } from '#app/ui/actions/reading/go-to-step.ts';
-import { leaveLesson, restartLesson, startLesson } from '#app/ui/actions/start-lesson.ts';
+import { leaveLesson, restartLesson, startBuiltInLesson, startLesson } from '#app/ui/actions/start-lesson.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { ExplainerLink } from '#app/ui/kit/ExplainerLink.tsx';
 import { lazyComponent } from '#app/ui/kit/lazy.tsx';
@@ -30,13 +30,22 @@ import { MainButton } from './main-button/MainButton.tsx';
 import { Words } from './Words.tsx';
 
 const Notes = lazyComponent(async () => (await import('./Notes.tsx')).Notes, { preload: false });
+const Closing = lazyComponent(async () => (await import('../closing/Closing.tsx')).Closing, { preload: false });
 const DrillEnd = lazyComponent(async () => (await import('../drills/DrillEnd.tsx')).DrillEnd);
+
+/** The course closes in the cluster of this lesson, where the student's site is running. */
+const LAST_SITE_LESSON = CORE_PATH.at(-1) ?? '';
 
 /** The main button, which goes on along the path. */
 function WayOn({ id }: Pick<Lesson, 'id'>): React.ReactNode {
   const { t } = useTranslation('path');
   const from = stepOfLesson(splitVariantId(id).baseId);
   if (!useLesson(isOnPath) || !from) return null;
+
+  if (from === CORE_STEPS.at(-1) && storedIds('finished').has(LAST_SITE_LESSON))
+    return (
+      <MainButton label={t('go.closing')} testId="to-closing" run={() => void startBuiltInLesson(LAST_SITE_LESSON).catch(reportFailure)} />
+    );
 
   const to = nextStep(from, storedPathProgress());
   return <MainButton label={labelOfStep(from, to, t)} run={() => goToStep(to)} />;
@@ -58,11 +67,6 @@ function NextLessons({ id }: Pick<Lesson, 'id'>): React.JSX.Element {
           </span>
         </Button>
       )}
-      {id === CORE_PATH.at(-1) && (
-        <Button data-testid="lesson-choose" onClick={() => openLessonMenu()}>
-          {t('chooseLesson')}
-        </Button>
-      )}
       {deeper && (
         <Button data-testid={next ? 'lesson-deeper' : 'lesson-following'} onClick={() => void startLesson(deeper)}>
           {t('nextDeeper', { title: deeper.title[language] })}
@@ -70,11 +74,6 @@ function NextLessons({ id }: Pick<Lesson, 'id'>): React.JSX.Element {
       )}
     </>
   );
-}
-
-function endingOf({ id }: Lesson): 'coreDone' | 'allDone' | 'over' {
-  if (id === CORE_PATH.at(-1)) return 'coreDone';
-  return id === LESSON_IDS.at(-1) ? 'allDone' : 'over';
 }
 
 interface EndProps {
@@ -125,7 +124,7 @@ function Summary({ lesson, standing, children }: EndProps & { readonly children?
   return (
     <>
       <p data-testid="lesson-debrief">
-        <span className={styles['paragraph']}>{t(endingOf(lesson))}</span>
+        <span className={styles['paragraph']}>{t(lesson.id === LESSON_IDS.at(-1) ? 'allDone' : 'over')}</span>
         {lesson.debrief && <Words text={lesson.debrief} />}
       </p>
       <Ability lesson={lesson} standing={standing} />
@@ -177,13 +176,37 @@ function CheckEnd({ lesson, topic }: { readonly lesson: Lesson; readonly topic: 
   );
 }
 
+/** Leads to the last check, if that is still to do, and otherwise closes the course. */
+function LastLessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
+  const { t } = useTranslation('path');
+  const [isClosing, setClosing] = useState(() => {
+    const step = stepOfLesson(lesson.id);
+    return !useLesson.getState().hasJustFinished || !step || nextStep(step, storedPathProgress()) !== CORE_STEPS.at(-1);
+  });
+  if (isClosing) return <Closing lesson={lesson} />;
+
+  return (
+    <>
+      <p data-testid="lesson-debrief">{lesson.debrief && <Words text={lesson.debrief} />}</p>
+      <div className={styles['help']}>
+        <WayOn id={lesson.id} />
+        <Button look="outlined" data-testid="to-closing" onClick={() => setClosing(true)}>
+          {t('go.closing')}
+        </Button>
+      </div>
+    </>
+  );
+}
+
 /** A student who has just finished sees the way on first. One who returns to the lesson sees their notes first. */
 export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.Element {
   const { t } = useTranslation('course');
   const hasJustFinished = useLesson((state) => state.hasJustFinished);
   const [standing] = useState(() => currentStanding(lesson));
-  const checkedTopic = useLesson(isOnPath) ? topicCheckedBy(splitVariantId(lesson.id).baseId) : undefined;
+  const isPathStep = useLesson(isOnPath);
+  const checkedTopic = isPathStep ? topicCheckedBy(splitVariantId(lesson.id).baseId) : undefined;
   if (checkedTopic) return <CheckEnd lesson={lesson} topic={checkedTopic} />;
+  if (isPathStep && lesson.id === LAST_SITE_LESSON) return <LastLessonEnd lesson={lesson} />;
 
   return hasJustFinished ? (
     <>

@@ -1,0 +1,25 @@
+export default {
+  title: 'This is what you built',
+  began: 'It began as one pod that said “{{words}}”. Now it has:',
+  parts: {
+    image: 'your own page, in the image {{image}}',
+    replicas: 'a load balancer in front of its replicas, now {{replicas}}',
+    settings: 'a price that changes without a new image',
+    release: 'releases that lose no visit',
+    uploads: 'uploads that outlive their pod',
+  },
+  clusterName: 'My site',
+  kept: 'It stays in My clusters, as “{{name}}”.',
+  open: 'Keep playing with it',
+  deeper: 'Go deeper',
+  again: 'Play the night again',
+  home: {
+    open: 'Take your site home',
+    explain: 'The same files run on a real cluster on your computer. You need Docker, kubectl, and kind or minikube.',
+    unpack: 'Download the files, unpack them, and run these commands in their folder.',
+    with: 'With {{tool}}',
+    copy: 'Copy the commands for {{tool}}',
+    visit: 'Then open {{address}}. Your computer has no cloud load balancer, so the last command stands in for it, and must keep running.',
+    download: 'Download the files',
+  },
+} as const;

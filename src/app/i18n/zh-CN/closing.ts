@@ -1,0 +1,25 @@
+export default {
+  title: '这就是你亲手建起来的网站',
+  began: '一开始，它只是一个会说“{{words}}”的 Pod。现在它有了：',
+  parts: {
+    image: '你自己的网页，打包在镜像 {{image}} 里',
+    replicas: '{{replicas}} 个副本，前面是负载均衡器',
+    settings: '不用重新构建镜像就能修改的价格',
+    release: '不丢访问的发布方式',
+    uploads: '换了 Pod 也不会丢的上传文件',
+  },
+  clusterName: '我的网站',
+  kept: '它已经保存在“我的集群”里，名叫“{{name}}”。',
+  open: '接着摆弄它',
+  deeper: '继续深入',
+  again: '再过一次开业之夜',
+  home: {
+    open: '把网站带回家',
+    explain: '同样这几个文件，在你电脑上的真实集群里也能运行。你需要装好 Docker、kubectl，以及 kind 或 minikube。',
+    unpack: '下载文件并解压，然后在那个目录里运行下面的命令。',
+    with: '使用 {{tool}}',
+    copy: '复制 {{tool}} 的命令',
+    visit: '然后打开 {{address}}。你的电脑上没有云平台的负载均衡器，最后一条命令就是用来代替它的，所以不要关掉。',
+    download: '下载文件',
+  },
+} as const;

@@ -1,0 +1,52 @@
+// The site at the end of the core path: what it consists of, and how it runs on a real cluster.
+import type { SiteStart } from '#app/state/clusters/cluster.ts';
+import { readManifest, valueAt } from '../format/manifest-edits.ts';
+import { MANIFEST } from './site.ts';
+import { SITE_CONTAINER } from './stage.ts';
+import { imageAt } from './standard.ts';
+import { fitSite } from './start.ts';
+
+export const LOCAL_TOOLS = ['kind', 'minikube'] as const;
+export type LocalTool = (typeof LOCAL_TOOLS)[number];
+
+export const LOCAL_ADDRESS = 'http://localhost:8080';
+
+export interface FinishedSite extends SiteStart {
+  readonly image: string;
+  readonly replicas: number;
+}
+
+const OBJECTS = ['Deployment/site', 'Service/site', 'ConfigMap/site', 'Deployment/uploads', 'PersistentVolumeClaim/uploads'];
+
+/** The image's name goes into commands for a real shell, so only the names that the lessons use are taken from a file. */
+const OWN_IMAGE = /^student\/site:v\d{1,3}$/;
+
+function read(site: SiteStart): FinishedSite | undefined {
+  const documents = readManifest(site.files.find(({ name }) => name === MANIFEST)?.text ?? '');
+  const deployment = documents.find(({ key }) => key === 'Deployment/site')?.value;
+  const image = valueAt(deployment, `${SITE_CONTAINER}.image`);
+  const replicas = valueAt(deployment, 'spec.replicas') ?? 1;
+
+  const isWhole = OBJECTS.every((object) => documents.some(({ key }) => key === object));
+  const isOwnImage = typeof image === 'string' && OWN_IMAGE.test(image);
+  return isWhole && isOwnImage && typeof replicas === 'number' && replicas > 0 ? { ...site, image, replicas } : undefined;
+}
+
+/** Returns the site as the student left it. One that lacks a part is completed first, as for a lesson. */
+export function finishedSiteOf(left: SiteStart): FinishedSite {
+  const fitted = fitSite(left, { stage: 'uploads', fixed: {} });
+  const files = fitted.files.map((file) => left.files.find(({ name }) => name === file.name) ?? file);
+  return read({ ...fitted, files }) ?? read(fitted) ?? { ...fitted, image: imageAt('uploads') ?? '', replicas: 1 };
+}
+
+/** Neither tool has a load balancer by default, and its nodes cannot pull the student's image. */
+export function localCommands(tool: LocalTool, { image }: FinishedSite): readonly string[] {
+  return [
+    tool === 'kind' ? 'kind create cluster' : 'minikube start',
+    `docker build -t ${image} .`,
+    tool === 'kind' ? `kind load docker-image ${image}` : `minikube image load ${image}`,
+    `kubectl apply -f ${MANIFEST}`,
+    'kubectl rollout status deployment/site',
+    'kubectl port-forward service/site 8080:80',
+  ];
+}
