@@ -15,15 +15,46 @@ wordings:
     - 硬亲和与软亲和的区别
     - 如何让副本运行在不同的节点上
 answer:
-  en: You give each program rules about the machines that it may use, and the neighbours that it wants or avoids. A node selector or node affinity chooses nodes by label, and `nodeName` bypasses the scheduler, while pod affinity puts a pod near others, and anti-affinity keeps it away. A required rule filters nodes and can leave the pod Pending, but a preferred rule only adds to their scores.
-  zh-CN: 给程序定下规则：可以用哪些机器，想和谁在一起，又要避开谁。nodeSelector 和节点亲和性按标签挑选节点，`nodeName` 直接绕过调度器；Pod 亲和性让 Pod 彼此靠近，反亲和性让它们分开。必需的规则用于过滤，满足不了就 Pending；偏好规则只影响打分。
+  en: You give each program rules about machines and neighbours. A node selector or affinity chooses by label, and anti-affinity keeps pods apart. A required rule filters nodes, and a preferred one only scores them.
+  zh-CN: 给程序定下规则：用哪些机器，和谁做邻居。nodeSelector 和亲和性按标签挑选，反亲和性让 Pod 彼此分开。必需的规则用于过滤，偏好规则只影响打分。
 cluster:
   nodes:
     - { name: node-1, labels: { disk: hdd } }
     - { name: node-2, labels: { disk: ssd } }
-    - { name: node-3, labels: { disk: hdd } }
+    - { name: node-3, labels: { disk: hdd, price: low } }
 
 files:
+  - name: site.yaml
+    text: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: site
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: site}
+        template:
+          metadata:
+            labels: {app: site}
+          spec:
+            affinity:
+              podAntiAffinity:
+                $KNOB(rule.lines)
+            containers:
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
   - name: db.yaml
     text: |
       apiVersion: v1
@@ -92,26 +123,6 @@ files:
         containers:
           - name: app
             image: nginx:1.27
-  - name: web.yaml
-    text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: web
-      spec:
-        replicas: $KNOB(replicas)
-        selector:
-          matchLabels: {app: web}
-        template:
-          metadata:
-            labels: {app: web}
-          spec:
-            affinity:
-              podAntiAffinity:
-                $KNOB(rule.lines)
-            containers:
-              - name: app
-                image: nginx:1.27
   - name: cache.yaml
     text: |
       apiVersion: v1
@@ -133,13 +144,19 @@ files:
         containers:
           - name: app
             image: nginx:1.27
+setup:
+  - apply: site.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 3
 stops:
-  - name: { en: Choose a kind of node, zh-CN: 指定一类节点 }
+  - name: { en: The database needs a fast disk, zh-CN: 数据库需要快速磁盘 }
     text:
-      en: Your database needs a fast disk, and only one machine has one. So we give that machine, [node-2](nodes//node-2), the **label** `disk=ssd`. A **node selector** lists the labels that a pod insists on. Watch where ours goes. You could also write the node’s name into the pod, but then no other node can ever take its place.
-      zh-CN: 你的数据库需要快速磁盘，而只有一台机器有。我们给这台机器 [node-2](nodes//node-2) 贴上**标签** `disk=ssd`，Pod 则用 **nodeSelector** 列出必须具备的标签。看看它去了哪里。也可以直接把节点名写进 Pod，只是那样就没有别的节点能顶替它了。
+      en: Your site gets a database, which needs a fast disk. Each [node](nodes//*) has a **label** that says which disk it has. A **node selector** lists the labels that a pod insists on. Watch where [the database](#decision-pod) goes.
+      zh-CN: 你的网站要加一个数据库，它需要快速磁盘。每个[节点](nodes//*)都用**标签**写明自己的磁盘类型，Pod 则用 **nodeSelector** 列出必须具备的标签。看看[数据库](#decision-pod)去了哪里。
+    aside:
+      en: You could also write the node’s name into the pod, as `nodeName`. That bypasses the scheduler, and no other node can ever take its place.
+      zh-CN: 也可以用 `nodeName` 直接把节点名写进 Pod。这样就绕过了调度器，也没有别的节点能顶替它了。
     keywords: [ nodeSelector, nodeName, didn't match Pod's node affinity/selector, 定向调度 ]
     label: nodeSelector
     do:
@@ -169,8 +186,11 @@ stops:
 
   - name: { en: A rule or a wish, zh-CN: 必需还是偏好 }
     text:
-      en: '**Node affinity** is a richer selector, which can be **required** or only **preferred**. The difference shows when it cannot be met. [This pod](#decision-pod) asks for `disk=nvme`, which [no node](nodes//*) has. Both field names end in “IgnoredDuringExecution”, because a running pod stays even if the labels change.'
-      zh-CN: '**节点亲和性**是加强版的 nodeSelector，可以是**必需**的（硬性），也可以只是**偏好**（软性）。满足不了时，两者的区别最明显：[这个 Pod](#decision-pod) 想要 `disk=nvme`，而[哪个节点](nodes//*)都没有。两个长字段名都以 IgnoredDuringExecution 结尾，意思是 Pod 运行之后，标签再变也不管了。'
+      en: '**Node affinity** is a richer selector, which can be **required** or only **preferred**. [Your site’s search](#decision-pod) asks for `disk=nvme`, which [no node](nodes//*) has. Try it both ways.'
+      zh-CN: '**节点亲和性**是加强版的 nodeSelector，可以是**必需**的（硬性），也可以只是**偏好**（软性）。[网站的搜索服务](#decision-pod)想要 `disk=nvme`，而[哪个节点](nodes//*)都没有。两种写法都试试。'
+    aside:
+      en: Both field names end in “IgnoredDuringExecution”, because a running pod stays even if the labels change.
+      zh-CN: 两个长字段名都以 IgnoredDuringExecution 结尾，意思是 Pod 运行之后，标签再变也不管了。
     keywords: [ nodeAffinity ]
     label: { en: Preferred, zh-CN: 偏好 }
     do:
@@ -178,16 +198,10 @@ stops:
     view: { name: scheduling, select: pods/default/search }
     lines: |
       preferredDuringSchedulingIgnoredDuringExecution:
-      - weight: 100
-        preference:
-          matchExpressions:
-          - key: disk
-            operator: In
-            values: [nvme]
     subject: [podToPlace]
     says:
-      en: No node earns the points of the preference, and the pod is placed anyway.
-      zh-CN: 没有节点拿到这项加分，Pod 照样被调度。
+      en: 'It is only a wish: no node has the label, and search is placed anyway.'
+      zh-CN: 这只是偏好：没有节点带这个标签，search 照样被调度。
     goal:
       objects: { kind: pods, selector: app=search, where: { spec.nodeName: { exists: true } }, count: 1 }
     choices:
@@ -196,11 +210,6 @@ stops:
           - apply: required.yaml
         lines: |
           requiredDuringSchedulingIgnoredDuringExecution:
-            nodeSelectorTerms:
-            - matchExpressions:
-              - key: disk
-                operator: In
-                values: [nvme]
         subject: [podToPlace]
         says:
           en: Every node is ruled out, and the pod stays Pending.
@@ -208,20 +217,15 @@ stops:
         goal:
           objects: { kind: pods, selector: app=search, where: { 'status.conditions[type=PodScheduled].message': { contains: node affinity } }, count: 1 }
 
-  - name: { en: Together, zh-CN: 放在一起 }
+  - name: { en: api must be beside the database, zh-CN: api 必须挨着数据库 }
     text:
-      en: 'Sometimes the neighbours matter more than the node. [The pod api](#decision-pod) calls `db` all the time, so its **pod affinity** asks to be near a pod labelled `app=db`. The `topologyKey` says what “near” means: here the same node, though it could be the same zone. So `api` follows `db` to [node-2](nodes//node-2).'
-      zh-CN: 有时邻居是谁比节点本身更重要。[api](#decision-pod) 频繁访问 `db`，于是用 **Pod 亲和性**要求靠近带 `app=db` 标签的 Pod。怎样才算“靠近”由 `topologyKey` 决定：这里指同一个节点，也可以改成同一个可用区。结果 `api` 跟着 `db` 去了 [node-2](nodes//node-2)。
+      en: 'Sometimes the neighbours matter more than the node. [Your site’s api](#decision-pod) calls `db` all the time, so its **pod affinity** asks to be near a pod labelled `app=db`. The `topologyKey` says what “near” means: here the same node, though it could be the same zone.'
+      zh-CN: 有时邻居是谁比节点本身更重要。[网站的 api](#decision-pod) 频繁访问 `db`，于是用 **Pod 亲和性**要求靠近带 `app=db` 标签的 Pod。怎样才算“靠近”由 `topologyKey` 决定：这里指同一个节点，也可以改成同一个可用区。
     keywords: [ podAffinity ]
     do:
       - apply: api.yaml
     view: { name: scheduling, select: pods/default/api }
-    lines: |
-      # affinity.podAffinity
-      requiredDuringSchedulingIgnoredDuringExecution:
-      - topologyKey: kubernetes.io/hostname
-        labelSelector:
-          matchLabels: {app: db}
+    lines: 'podAffinity:'
     subject: [podToPlace]
     says:
       en: Only node-2 has a pod labelled app=db, so api joins it.
@@ -231,13 +235,13 @@ stops:
 
   - name: { en: Apart, zh-CN: 彼此分开 }
     text:
-      en: Copies of one program should not fail together. **Pod anti-affinity** against their own label keeps them on [different nodes](nodes//*). If it is required, a copy that finds no node of its own stays Pending, although there is plenty of room.
-      zh-CN: 同一个程序的多个副本不该一起出故障。针对自己的标签设置 **Pod 反亲和性**，副本就会分到[不同的节点](nodes//*)上。规则若是必需的，独占不到节点的副本只能 Pending，哪怕资源还很充裕。
+      en: The copies of your site should not fail together. So they have a **pod anti-affinity** against their own label, which keeps them on [different nodes](nodes//*). Ask for more copies than there are nodes.
+      zh-CN: 网站的几个副本不该一起出故障，所以它们针对自己的标签设置了 **Pod 反亲和性**，好分到[不同的节点](nodes//*)上。现在要求的副本比节点还多。
     keywords: [ podAntiAffinity, didn't match pod anti-affinity rules ]
     poll:
       question:
-        en: Four replicas must avoid each other on three nodes. How many run?
-        zh-CN: 四个副本必须互相避开，节点只有三个。能运行几个？
+        en: Four copies of site must avoid each other. How many run?
+        zh-CN: site 的四个副本必须互相避开，能运行几个？
       options:
         - { en: All four, zh-CN: 四个都能 }
         - { en: Three, zh-CN: 三个 }
@@ -259,7 +263,7 @@ stops:
               lines: |
                 requiredDuringSchedulingIgnoredDuringExecution:
                 - topologyKey: kubernetes.io/hostname
-                  labelSelector: {matchLabels: {app: web}}
+                  labelSelector: {matchLabels: {app: site}}
           - value: preferred
             label: { en: Preferred, zh-CN: 偏好 }
             parts:
@@ -268,26 +272,24 @@ stops:
                 - weight: 100
                   podAffinityTerm:
                     topologyKey: kubernetes.io/hostname
-                    labelSelector: {matchLabels: {app: web}}
+                    labelSelector: {matchLabels: {app: site}}
         start: required
     do:
-      - run: kubectl delete pod db search api
-      - apply: web.yaml
+      - { when: { rule: preferred }, run: kubectl delete deployment site }
+      - { apply: site.yaml, replace: [{ from: 'replicas: 1', to: 'replicas: $KNOB(replicas)' }] }
     since: 2
     play: [ schedule, bind ]
     view: { name: scheduling }
-    lines: |
-      # affinity.podAntiAffinity
-      $KNOB(rule.lines)
+    lines: 'podAntiAffinity:'
     subject: [podToPlace]
     says:
-      en: Each node takes one pod of web, and the fourth stays Pending.
-      zh-CN: 每个节点各得一个 web Pod，第四个一直 Pending。
+      en: Each node takes one copy. The fourth stays Pending, although there is room.
+      zh-CN: 每个节点各得一个副本。资源虽然还够，第四个却一直 Pending。
     goal:
-      objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].message': { contains: anti-affinity } }, count: 1 }
+      objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: anti-affinity } }, count: 1 }
     measures:
-      ready: { output: 'kubectl get deployment web -o jsonpath={.status.readyReplicas}' }
-      waiting: { output: 'kubectl get deployment web -o jsonpath={.status.unavailableReplicas}' }
+      ready: { output: 'kubectl get deployment site -o jsonpath={.status.readyReplicas}' }
+      waiting: { output: 'kubectl get deployment site -o jsonpath={.status.unavailableReplicas}' }
     results:
       - seen: { waiting: { min: 1 } }
         says: { en: 'Each node takes one, which leaves $SEEN(waiting|pod|pods) Pending.', zh-CN: 每个节点各得一个，剩下 $SEEN(waiting) 个一直 Pending。 }
@@ -297,18 +299,14 @@ stops:
 
   - name: { en: Two wishes, zh-CN: 两个偏好 }
     text:
-      en: Preferences can conflict. [This pod](#decision-pod) would like the SSD of [node-2](nodes//node-2), and the low price of [node-3](nodes//node-3). Each preference has a **weight** from 1 to 100. The best node gets full [points](#decision-score), and the others a share, so only the ratio of the weights matters.
-      zh-CN: 偏好之间可能互相冲突。[这个 Pod](#decision-pod) 既想要 [node-2](nodes//node-2) 的 SSD，又想要 [node-3](nodes//node-3) 的低价。每条偏好有一个 1 到 100 的**权重**。最合意的节点得[满分](#decision-score)，其余按比例得分，所以起作用的只是权重之比。
+      en: Preferences can conflict. [Your site’s cache](#decision-pod) would like the SSD of [node-2](nodes//node-2), and the low price of [node-3](nodes//node-3). Each preference has a **weight** from 1 to 100. The best node gets full [points](#decision-score), and the others a share, so only the ratio of the weights matters.
+      zh-CN: 偏好之间可能互相冲突。[网站的缓存](#decision-pod)既想要 [node-2](nodes//node-2) 的 SSD，又想要 [node-3](nodes//node-3) 的低价。每条偏好有一个 1 到 100 的**权重**。最合意的节点得[满分](#decision-score)，其余按比例得分，所以起作用的只是权重之比。
     keywords: [ weight, 权重 ]
     knobs:
       - { name: ssd, label: { en: The weight of an SSD, zh-CN: SSD 的权重 }, min: 10, max: 100, step: 10, start: 80 }
       - { name: cheap, label: { en: The weight of a low price, zh-CN: 低价的权重 }, min: 10, max: 100, step: 10, start: 40 }
     do:
-      - run: kubectl delete deployment web
-      - run: kubectl label node node-3 disk- price=low
-      - run: kubectl label node node-1 disk-
       - apply: cache.yaml
-    since: 4
     view: { name: scheduling, select: pods/default/cache }
     lines: |
       # disk=ssd

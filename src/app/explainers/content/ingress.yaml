@@ -5,37 +5,43 @@ wordings:
   en: [What is an Ingress?, What is an Ingress controller?, How does an Ingress differ from a LoadBalancer Service?, Why does my Ingress have no address?, How does the Gateway API differ from Ingress?, Why does my Ingress answer 404?]
   zh-CN: [Ingress 的作用和工作原理, 什么是 Ingress 控制器, Ingress 和 Service 的区别, 如何按域名和路径转发请求, Gateway API 和 Ingress 的区别, 访问 Ingress 为什么返回 404]
 answer:
-  en: It lets many websites share one public address, and sends each visitor to the right one. An Ingress routes HTTP requests to Services by host and path (layer 7) and can terminate TLS, but it is only a list of rules, which an Ingress controller must carry out. Its successor is the Gateway API.
-  zh-CN: 它让多个网站共用一个对外地址，并把每位访客带到正确的那一个。Ingress 按域名和路径把 HTTP 请求转给 Service（七层路由），还可以终止 TLS，但它本身只是一组规则，必须由 Ingress 控制器来执行。它的继任者是 Gateway API。
+  en: It lets many websites share one public address. An Ingress routes HTTP requests to Services by host and path, and can terminate TLS. It is only rules, which an Ingress controller must carry out.
+  zh-CN: 它让多个网站共用一个对外地址。Ingress 按域名和路径把 HTTP 请求转给 Service，还可以终止 TLS。它本身只是规则，必须由 Ingress 控制器来执行。
 
 cluster: { nodes: 3 }
 files:
-  - name: apps.yaml
+  - name: site.yaml
     text: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: site
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: site}
+        template:
+          metadata:
+            labels: {app: site}
+          spec:
+            nodeName: node-2
+            containers:
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
+                resources: {requests: {cpu: 1}}
+      ---
       apiVersion: v1
       kind: Service
       metadata:
-        name: shop
+        name: site
       spec:
-        selector:
-          app: shop
-        ports:
-          - port: 80
-            targetPort: 8080
-      ---
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: shop
-        labels:
-          app: shop
-      spec:
-        nodeName: node-2
-        containers:
-          - name: hello
-            image: gcr.io/google-samples/hello-app:1.0
-            resources: {requests: {cpu: 1}}
-      ---
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
+  - name: blog.yaml
+    text: |
       apiVersion: v1
       kind: Service
       metadata:
@@ -78,7 +84,7 @@ files:
                 - path: /
                   pathType: Prefix
                   backend:
-                    service: {name: shop, port: {number: 80}}
+                    service: {name: site, port: {number: 80}}
   - name: gateway.yaml
     text: |
       apiVersion: gateway.networking.k8s.io/v1
@@ -105,25 +111,26 @@ files:
       spec:
         parentRefs:
           - name: web
-        hostnames: [shop.test]
+        hostnames: [site.test]
         rules:
           - matches:
               - path: {type: PathPrefix, value: /blog}
             backendRefs:
               - {name: blog, port: 80}
           - backendRefs:
-              - {name: shop, port: 80}
+              - {name: site, port: 80}
   - include: ingress-nginx.yaml
   - include: nginx-gateway.yaml
 setup:
-  - apply: apps.yaml
+  - apply: site.yaml
+  - apply: blog.yaml
 
 thumbnail: 3
 stops:
   - name: { en: Only rules, zh-CN: 只有规则 }
     text:
-      en: 'You run [a shop](services/default/shop) and [a blog](services/default/blog), and want to pay for only one public address. An **Ingress** says which web address belongs to which Service. Watch us create [one with two rules](ingresses.networking.k8s.io/default/web). There is still [no way in](#cluster-client): Kubernetes only stores the rules.'
-      zh-CN: 你有一个[商店](services/default/shop)和一个[博客](services/default/blog)，却只想为一个对外地址付钱。**Ingress** 写明哪个网址归哪个 Service。看，我们创建了[带两条规则的 Ingress](ingresses.networking.k8s.io/default/web)，可外面仍然[进不来](#cluster-client)：Kubernetes 只是把规则存了起来。
+      en: '[Your site](services/default/site) gets [a blog](services/default/blog), and you want to pay for only one public address. An **Ingress** says which web address belongs to which Service. We create [one with two rules](ingresses.networking.k8s.io/default/web). Can [a visitor](#cluster-client) get in?'
+      zh-CN: 你给[网站](services/default/site)添了一个[博客](services/default/blog)，却只想为一个对外地址付钱。**Ingress** 写明哪个网址归哪个 Service。我们创建一个[带两条规则的 Ingress](ingresses.networking.k8s.io/default/web)。[访客](#cluster-client)进得来吗？
     keywords: [no address, Ingress 不生效]
     do:
       - apply: ingress.yaml
@@ -131,40 +138,51 @@ stops:
     subject: &ingress [ingresses.networking.k8s.io/default/web]
     play: [store]
     says:
-      en: Without a controller, an Ingress has no address and does nothing.
-      zh-CN: 没有控制器，Ingress 就没有地址，也不起任何作用。
+      en: An Ingress is only rules. Without a controller, nobody gets in.
+      zh-CN: Ingress 只是规则。没有控制器，谁也进不来。
     goal:
       objects: { kind: ingress, name: web, where: { status.loadBalancer.ingress: { exists: false } } }
 
   - name: { en: A controller carries them out, zh-CN: 由控制器执行规则 }
     text:
-      en: The work is done by an **Ingress controller**, which you must install. Ours is [a proxy in a pod](pods/ingress-nginx/ingress-nginx-controller-*), which follows every Ingress that names its class. It comes with [one load balancer](#cluster-balancer) for all of them. We install it and ask for the front page, and [the shop](pods/default/shop) answers.
-      zh-CN: 真正干活的是 **Ingress 控制器**，它需要另外安装。这里用的是[一个运行在 Pod 里的反向代理](pods/ingress-nginx/ingress-nginx-controller-*)，凡是指定由它处理的 Ingress，都共用它的[一个负载均衡器](#cluster-balancer)。装好之后访问首页，[商店](pods/default/shop)就应答了。
+      en: The work is done by an **Ingress controller**, which you must install. Ours is [a proxy in a pod](pods/ingress-nginx/ingress-nginx-controller-*), which follows every Ingress that names its class. It comes with [one load balancer](#cluster-balancer) for all of them. We install it, and ask for the front page.
+      zh-CN: 真正干活的是 **Ingress 控制器**，它需要另外安装。这里用的是[一个运行在 Pod 里的反向代理](pods/ingress-nginx/ingress-nginx-controller-*)，凡是指定由它处理的 Ingress，都共用它的[一个负载均衡器](#cluster-balancer)。装好之后，我们访问首页。
     keywords: [ingress-nginx, IngressClass, reverse proxy, 反向代理]
     do:
       - apply: ingress-nginx.yaml
-      - run: curl -H Host:shop.test 203.0.113.2/
+      - run: curl -H Host:site.test 203.0.113.2/
     view: *cluster
     subject: *ingress
-    lines: 'ingressClassName: nginx'
     play: [balancer, ready]
     says:
-      en: The controller’s proxy receives the request, and passes it to the shop.
-      zh-CN: 控制器的代理收到请求，把它转给了商店。
-    goal: &shop
-      ran: { command: curl, output: { contains: 'Hostname: shop' } }
+      en: The controller takes each request, and passes it on by the rules.
+      zh-CN: 控制器接下每个请求，再按规则转发。
+    goal: &site
+      ran: { command: curl, output: { contains: Hello from my site } }
 
   - name: { en: The path chooses, zh-CN: 按路径转发 }
     text:
-      en: We call the same address with another **path**, the part of the URL after the name. The proxy compares it with [the rules](#cluster-router), and the longest match wins. A `Prefix` rule compares whole parts between slashes, so `/blog` covers `/blog/today`. An `Exact` rule covers only its own path.
-      zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理拿它与各条[规则](#cluster-router)比较，匹配最长的胜出。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
+      en: We call the same address with another **path**, the part of the URL after the name. The proxy compares it with [the rules](#cluster-router). A `Prefix` rule compares whole parts between slashes, so `/blog` covers `/blog/today`. An `Exact` rule covers only its own path.
+      zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理拿它与各条[规则](#cluster-router)比较。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
     keywords: [pathType, Prefix, path-based routing, 七层]
+    poll:
+      question: { en: 'Both rules, / and /blog, match /blog/today. Who answers?', zh-CN: /blog/today 同时匹配 / 和 /blog 两条规则，谁来应答？ }
+      options:
+        - { en: Always the site, zh-CN: 总是网站 }
+        - { en: Always the blog, zh-CN: 总是博客 }
+        - { en: They take turns, zh-CN: 两者轮流 }
+      right: 1
+      whyNot:
+        - en: The rule for / matches every path, so it gets only what no longer rule takes.
+          zh-CN: / 能匹配任何路径，所以只有更长的规则都不匹配时才轮到它。
+        - en: A request follows exactly one rule, and the same path always follows the same one.
+          zh-CN: 一个请求只走一条规则，同一个路径总是走同一条。
     knobs:
       - { name: path, label: { en: Type any path, zh-CN: 输入任意路径 }, suggestions: [/blog/today, /blog, /cart, /old/blog], start: /blog/today }
       - { name: pathType, label: { en: The rule for /blog is, zh-CN: /blog 规则的类型 }, options: [Prefix, Exact], start: Prefix }
     do:
       - { when: { pathType: Exact }, apply: ingress.yaml }
-      - run: curl -H Host:shop.test 203.0.113.2$KNOB(path)
+      - run: curl -H Host:site.test 203.0.113.2$KNOB(path)
     view: *cluster
     lines: |
       - path: /blog
@@ -177,48 +195,46 @@ stops:
     goal: &blog
       ran: { command: curl, output: { contains: 'Hostname: blog' } }
     measures:
-      server: { printed: 'Hostname: (\w+)' }
       type: { output: 'kubectl get ingress web -o jsonpath={.spec.rules[0].http.paths[0].pathType}' }
     results:
-      - seen: { server: blog }
+      - goal: *blog
         says: { en: 'Both rules match $KNOB(path). The longer one wins, so the blog answers.', zh-CN: 两条规则都匹配 $KNOB(path)，较长的胜出，由博客应答。 }
-      - seen: { server: shop }
-        says: { en: 'Only the rule for / matches $KNOB(path), so the shop answers.', zh-CN: 只有 / 这条规则匹配 $KNOB(path)，由商店应答。 }
+      - goal: *site
+        says: { en: 'Only the rule for / matches $KNOB(path), so the site answers.', zh-CN: 只有 / 这条规则匹配 $KNOB(path)，由网站应答。 }
       - says: { en: Neither server got the request. A path must begin with a slash., zh-CN: 两个服务器都没有收到请求。路径必须以斜杠开头。 }
     turn:
-      ask: { en: 'with Prefix, find a path that begins with /blog, yet reaches the shop.', zh-CN: 保持 Prefix，找一个以 /blog 开头、却到达商店的路径。 }
-      seen: { server: shop, type: Prefix }
-      goal: { ran: { command: '113\.2/blog' } }
+      ask: { en: 'with Prefix, find a path that begins with /blog, yet reaches the site.', zh-CN: 保持 Prefix，找一个以 /blog 开头、却到达网站的路径。 }
+      seen: { type: Prefix }
+      goal: { ran: { command: '113\.2/blog', output: { contains: Hello from my site } } }
       parts:
-        server: { en: 'reaches the shop', zh-CN: '到达商店' }
         type: { en: 'with Prefix', zh-CN: '保持 Prefix' }
-        goal: { en: 'begins with /blog', zh-CN: '以 /blog 开头' }
+        goal: { en: 'begins with /blog, and reaches the site', zh-CN: '以 /blog 开头，到达网站' }
       solution: { path: /blogger }
 
   - name: { en: Another host, zh-CN: 换一个域名 }
     text:
-      en: Every request also carries the **host**, the name that the visitor typed, so one address can serve many sites. At first, [our rules](ingresses.networking.k8s.io/default/web) are only for `shop.test`. For any other name, or the bare IP address, the proxy itself answers 404.
-      zh-CN: 每个请求还带着访客输入的**域名**（Host），所以一个地址可以承载多个网站。起初，[两条规则](ingresses.networking.k8s.io/default/web)都只针对 `shop.test`。换成别的域名，或者直接用 IP 地址，代理就自己返回 404。
+      en: Every request also carries the **host**, the name that the visitor typed, so one address can serve many sites. At first, [our rules](ingresses.networking.k8s.io/default/web) are only for `site.test`. Try another name that leads to the same address.
+      zh-CN: 每个请求还带着访客输入的**域名**（Host），所以一个地址可以承载多个网站。起初，[两条规则](ingresses.networking.k8s.io/default/web)都只针对 `site.test`。换一个指向同一地址的域名试试。
     keywords: [404 Not Found, Host header, virtual host, 虚拟主机]
     poll:
-      question: { en: The rules name shop.test. Who answers a visitor of news.test?, zh-CN: 规则里写的是 shop.test。访问 news.test，谁来应答？ }
+      question: { en: The rules name site.test. Who answers a visitor of news.test?, zh-CN: 规则里写的是 site.test。访问 news.test，谁来应答？ }
       options:
-        - { en: 'The shop, by the rule for /', zh-CN: 商店，因为匹配 / 规则 }
-        - { en: Nobody, zh-CN: 没有谁应答 }
-        - { en: 'The proxy, with an error', zh-CN: 代理，返回错误 }
+        - { en: The site, zh-CN: 网站 }
+        - { en: The blog, zh-CN: 博客 }
+        - { en: The controller, zh-CN: 控制器 }
       right: 2
       whyNot:
-        - en: The rule for / applies only to shop.test. The host must match before the path is compared.
-          zh-CN: / 这条规则只针对 shop.test。域名先匹配上，才会比较路径。
-        - en: Both names lead to the same address, so the request still reaches the proxy, which answers it.
-          zh-CN: 两个域名指向同一个地址，所以请求仍然会到达代理，由它来应答。
+        - en: The rule for / applies only to site.test. The host must match before the path is compared.
+          zh-CN: / 这条规则只针对 site.test。域名先匹配上，才会比较路径。
+        - en: The blog’s rule names site.test too, and neither the host nor the path matches it.
+          zh-CN: 博客的规则同样只针对 site.test，域名和路径都对不上。
     knobs:
-      - { name: host, label: { en: Type any host, zh-CN: 输入任意域名 }, suggestions: [news.test, shop.test, www.shop.test, 203.0.113.2], start: news.test }
+      - { name: host, label: { en: Type any host, zh-CN: 输入任意域名 }, suggestions: [news.test, site.test, www.site.test, 203.0.113.2], start: news.test }
       - name: ruleHost
         label: { en: The rules are for, zh-CN: 规则针对的域名 }
         options:
-          - { value: exact, label: shop.test, parts: { field: shop.test } }
-          - { value: wildcard, label: '*.shop.test', parts: { field: '"*.shop.test"' } }
+          - { value: exact, label: site.test, parts: { field: site.test } }
+          - { value: wildcard, label: '*.site.test', parts: { field: '"*.site.test"' } }
           - { value: any, label: { en: any host, zh-CN: 任意域名 }, parts: { field: '""' } }
         start: exact
     do:
@@ -229,16 +245,15 @@ stops:
     lines: '- host: $KNOB(ruleHost.field)'
     play: [connect]
     says:
-      en: No rule has this host, so the proxy answers 404 and passes nothing on.
-      zh-CN: 没有规则匹配这个域名，代理直接返回 404，不再转发。
+      en: No rule has this host, so the controller itself answers 404.
+      zh-CN: 没有规则匹配这个域名，控制器自己返回 404。
     goal:
       ran: { command: curl, output: { contains: '404' } }
     measures:
-      server: { printed: 'Hostname: (\w+)' }
       status: { printed: 'error: (\d+)' }
     results:
-      - seen: { server: shop }
-        says: { en: 'The rules cover $KNOB(host), so the shop answers.', zh-CN: 规则匹配 $KNOB(host)，由商店应答。 }
+      - goal: *site
+        says: { en: 'The rules cover $KNOB(host), so the site answers.', zh-CN: 规则匹配 $KNOB(host)，由网站应答。 }
       - says: { en: 'No rule covers $KNOB(host), so the proxy answers $SEEN(status).', zh-CN: 没有规则匹配 $KNOB(host)，代理返回了 $SEEN(status)。 }
 
   - name: { en: The Gateway API, zh-CN: Gateway API }
@@ -269,7 +284,7 @@ stops:
       zh-CN: 规则写在单独的 **HTTPRoute** 对象里，各团队改自己的规则，不必动 Gateway。我们挂上[同样的两条规则](#cluster-router)，再访问 `/blog`，[博客](pods/default/blog)就应答了。
     do:
       - apply: route.yaml
-      - run: curl -H Host:shop.test 203.0.113.3/blog
+      - run: curl -H Host:site.test 203.0.113.3/blog
     view: *cluster
     subject: [pods/default/blog]
     play: [gateway_routes]

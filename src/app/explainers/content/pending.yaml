@@ -11,8 +11,8 @@ wordings:
     - Pod 调度失败的原因
     - 0/3 nodes are available 是什么意思
 answer:
-  en: Usually no machine has what it asks for, so it waits. The scheduler’s filters rule out a node for too little unreserved CPU or memory, a taint or a node selector, and a missing disk holds a pod back too. `kubectl describe pod` shows a FailedScheduling event that counts the nodes for each reason.
-  zh-CN: 多半是没有哪台机器满足它的要求，只好等着。未预留的 CPU 或内存不够、有污点、不符合 nodeSelector，都会让节点被调度器过滤掉；缺少磁盘也会让 Pod 等待。用 `kubectl describe pod` 查看 FailedScheduling 事件，它会列出每种原因各排除了几个节点。
+  en: Usually no machine has what it asks for, so it waits. Its FailedScheduling event counts the nodes for each reason. Make one node fit, and the scheduler tries again.
+  zh-CN: 多半是没有哪台机器满足它的要求，只好等着。FailedScheduling 事件会列出每种原因排除了几个节点。只要让一个节点合适，调度器就会自动重试。
 cluster:
   nodes:
     - { name: node-1, labels: { disk: ssd }, taints: [ { key: team, value: data, effect: NoSchedule } ] }
@@ -20,6 +20,37 @@ cluster:
     - { name: node-3, labels: { disk: ssd } }
 
 files:
+  - name: site.yaml
+    text: |
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata:
+        name: site
+      spec:
+        replicas: 1
+        selector:
+          matchLabels: {app: site}
+        template:
+          metadata:
+            labels: {app: site}
+          spec:
+            nodeSelector: {disk: ssd}
+            containers:
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
+                resources:
+                  requests: {cpu: 2}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
   - name: batch.yaml
     text: |
       apiVersion: v1
@@ -33,21 +64,7 @@ files:
           - name: app
             image: nginx:1.27
             resources:
-              requests: {cpu: 3}
-  - name: web.yaml
-    text: |
-      apiVersion: v1
-      kind: Pod
-      metadata:
-        name: web
-        labels: {app: web}
-      spec:
-        nodeSelector: {disk: ssd}
-        containers:
-          - name: app
-            image: nginx:1.27
-            resources:
-              requests: {cpu: 3}
+              requests: {cpu: 2}
   - name: db.yaml
     text: |
       apiVersion: v1
@@ -87,72 +104,71 @@ files:
             resources:
               requests: {cpu: $KNOB(cpu)}
 setup:
+  - apply: site.yaml
   - apply: batch.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 1
 stops:
-  - name: { en: 'Three nodes, three reasons', zh-CN: 三个节点，三种原因 }
+  - name: { en: A second copy does not start, zh-CN: 第二个副本起不来 }
     text:
-      en: 'You start a program, and nothing happens. There is no error, it just waits: it is **Pending**. [This pod](#decision-pod) wants a fast disk, and 3 CPUs reserved for it, its **CPU request**. Watch the scheduler try each node. [node-1](nodes//node-1) has a taint, which keeps ordinary pods away. [node-2](nodes//node-2) lacks the label for a fast disk. On [node-3](nodes//node-3), 3 of the 4 CPUs are taken.'
-      zh-CN: 你启动了一个程序，却什么也没发生。没有报错，只是一直等着，这就是 **Pending**。[这个 Pod](#decision-pod) 想要快速磁盘，还要预留 3 个 CPU，这叫**资源请求**。看调度器挨个检查节点：[node-1](nodes//node-1) 带有污点，普通 Pod 不得进入；[node-2](nodes//node-2) 没有表示快速磁盘的标签；[node-3](nodes//node-3) 的 4 个 CPU 已被预留了 3 个。
+      en: Your site has one copy, and more visitors are on their way. You ask for a second. [The new pod](#decision-pod) wants a fast disk, and 2 CPUs reserved for it, its **CPU request**. Watch the scheduler try [each node](nodes//*).
+      zh-CN: 你的网站只有一个副本，访客却越来越多，于是你再要一个。[新的 Pod](#decision-pod) 想要快速磁盘，还要预留 2 个 CPU，这叫**资源请求**。看调度器怎样挨个检查[节点](nodes//*)。
     do:
-      - apply: web.yaml
-    view: { name: scheduling, select: pods/default/web }
-    lines: |
-      nodeSelector: {disk: ssd}
-      # …
-      requests: {cpu: 3}
+      - run: kubectl scale deployment site --replicas=2
+    view: &decision { name: scheduling }
     subject: [podToPlace]
     says:
-      en: Each node fails a different filter, so web stays Pending.
-      zh-CN: 三个节点各被一项过滤挡住，web 只能 Pending。
+      en: Each node fails a different filter, so the new copy stays Pending.
+      zh-CN: 三个节点各被一项过滤挡住，新副本只能 Pending。
     goal:
-      objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].message': { contains: 0/3 nodes } }, count: 1 }
+      objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: 0/3 nodes } }, count: 1 }
 
   - name: { en: Read the message, zh-CN: 读懂这条消息 }
     text:
-      en: The scheduler sums this up in [one message](#chapter-output), which `kubectl describe pod` also shows. “0/3” means that none of three nodes fits. Each number after it counts **nodes**, so “1 Insufficient cpu” is [one node](nodes//node-3), and not one CPU. “Affinity/selector” means the missing label. The rest only adds that **preemption**, removing less important pods, would not help.
-      zh-CN: 调度器把这些原因汇总成[一条消息](#chapter-output)，`kubectl describe pod` 的末尾也能看到。“0/3”表示三个节点都不合适。后面每个数字数的都是**节点**，所以“1 Insufficient cpu”说的是[一个节点](nodes//node-3)，而不是差一个 CPU。“affinity/selector”指的是缺少的那个标签。最后一段只是补充：**抢占**（preemption），也就是赶走不太重要的 Pod，也没有用。
+      en: A real cluster draws no picture. There, the scheduler leaves [one message](#chapter-output) in the pod, which `kubectl describe pod` also shows. “0/3” means that none of three nodes fits. Find [the node](nodes//*) behind each of its three reasons.
+      zh-CN: 真实的集群没有图可看，调度器只在 Pod 里留下[一条消息](#chapter-output)，用 `kubectl describe pod` 也能看到。“0/3”表示三个节点都不合适。消息里有三个原因，找找各对应哪个[节点](nodes//*)。
+    aside:
+      en: “Affinity/selector” means the missing label. The rest only adds that **preemption**, removing less important pods, would not help.
+      zh-CN: “affinity/selector”指的是缺少的那个标签。最后一段只是补充：**抢占**（preemption），也就是赶走不太重要的 Pod，也没有用。
     keywords: [ FailedScheduling, 0/3 nodes are available, Insufficient cpu, Insufficient memory, Unschedulable ]
     do:
-      - run: kubectl get pod web -o 'jsonpath={.status.conditions[0].message}'
-    view: &nodes { name: cluster, layers: [ requests ], without: [ lanes ] }
-    cause: none
+      - run: kubectl get pods -o 'jsonpath={..conditions[*].message}'
+    view: *decision
     output: true
     subject: [ output ]
     says:
-      en: Each number in the message counts the nodes that failed for one reason.
-      zh-CN: 消息里的每个数字，是因该原因被排除的节点数。
+      en: 'The numbers count nodes: “1 Insufficient cpu” is one node, not one CPU.'
+      zh-CN: 这些数字数的是节点：“1 Insufficient cpu”指一个节点，不是一个 CPU。
     goal:
       ran: { command: get pod, output: { contains: 1 Insufficient cpu } }
 
-  - name: { en: One reason hides another, zh-CN: 原因后面还有原因 }
-    deeper: true
+  - name: { en: We give node-2 the label disk=ssd, zh-CN: 给 node-2 打上 disk=ssd 标签 }
     text:
-      en: The scheduler stops checking a node at the first filter that fails, so the message may not be the whole story. We give [node-2](nodes//node-2) the missing label, and the pod is tried again at once. Only now does the scheduler say that this node is also too small, with its single CPU.
-      zh-CN: 一个节点只要有一项过滤不通过，调度器就不再往下查，所以消息里的原因未必是全部。我们给 [node-2](nodes//node-2) 补上标签，Pod 立刻被重试。这时调度器才指出，这个节点只有 1 个 CPU，本来就放不下。
+      en: '[node-2](nodes//node-2) seems to lack only a label. So we fit a fast disk, and label the node `disk=ssd`. But the scheduler stops checking a node at the first filter that fails. Was its message the whole story?'
+      zh-CN: '[node-2](nodes//node-2) 看起来只差一个标签。那就给它装上快速磁盘，再打上 `disk=ssd`。不过，只要有一项过滤不通过，调度器就不再往下查。消息里的原因是全部吗？'
     do:
       - run: kubectl label node node-2 disk=ssd --overwrite
-    view: { name: scheduling, select: pods/default/web }
+    view: *decision
     subject: [nodes//node-2]
     says:
-      en: 'With the right label, node-2 fails the next filter: it has too little CPU.'
-      zh-CN: 标签对了，node-2 又卡在下一项：CPU 不够。
+      en: 'One reason hid another: node-2 has the label now, but too little CPU.'
+      zh-CN: 原因后面还有原因：node-2 有了标签，CPU 却不够。
     goal:
-      objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].message': { contains: 2 Insufficient cpu } }, count: 1 }
+      objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: 2 Insufficient cpu } }, count: 1 }
 
-  - name: { en: Change the cluster, zh-CN: 调整集群 }
+  - name: { en: Make room on one node, zh-CN: 在一个节点上腾出位置 }
     text:
-      en: You need not fix every node, because one suitable node is enough. Decide where [the pod](pods/default/web) ought to run, and remove what stands in the way there. You do not have to create the pod again, as the scheduler notices the change by itself.
-      zh-CN: 不必把每种原因都解决掉，有一个合适的节点就够了。先想清楚[这个 Pod](pods/default/web) 应该去哪里，再排除那里的障碍。Pod 也不用重建，调度器自己会发现变化。
+      en: '`batch`, a colleague’s pod, holds half of [node-3](nodes//node-3), and its work is done. Delete it, and watch [the waiting copy](#board-queue).'
+      zh-CN: 同事的 Pod `batch` 占着 [node-3](nodes//node-3) 的一半，而它的活已经干完了。删掉它，看看[等待中的副本](#board-queue)会怎样。
     poll:
       question:
-        en: If we free the CPUs of node-3, what else does web need?
-        zh-CN: 如果腾出 node-3 的 CPU，web 还需要什么？
+        en: We delete batch. What else does the waiting copy need?
+        zh-CN: 删掉 batch 之后，等待中的副本还需要什么？
       options:
-        - { en: Nothing, zh-CN: 什么都不需要 }
-        - { en: To be applied again, zh-CN: 重新应用一次 }
-        - { en: The other two nodes fixed, zh-CN: 解决另外两个节点的问题 }
+        - { en: Nothing at all, zh-CN: 什么都不需要 }
+        - { en: Another apply, zh-CN: 再 apply 一次 }
+        - { en: All nodes fixed, zh-CN: 所有节点都合适 }
       right: 0
       whyNot:
         - en: A Pending pod is still waiting for a node, and the scheduler tries it again by itself when room is freed.
@@ -162,23 +178,23 @@ stops:
     label: { en: Free the CPUs, zh-CN: 腾出 CPU }
     do:
       - run: kubectl delete pod batch
-    view: *nodes
-    subject: [ pods/default/web ]
+    view: { name: scheduling, section: board, without: [ lanes ] }
+    subject: [ nodes//node-3 ]
     says:
-      en: The scheduler tries again by itself, and web goes to node-3.
-      zh-CN: 调度器自动重试，web 去了 node-3。
+      en: The scheduler tries again by itself, and the copy starts on node-3.
+      zh-CN: 调度器自动重试，副本在 node-3 上启动。
     goal:
-      objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-3 }, count: 1 }
+      objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-3 }, count: 2 }
     choices:
       - label: { en: Remove the taint, zh-CN: 去掉污点 }
         do:
           - run: kubectl taint node node-1 team-
-        subject: [pods/default/web]
+        subject: [ nodes//node-1 ]
         says:
-          en: web goes to node-1, which is now open to every other pod too.
-          zh-CN: web 去了 node-1，不过其他 Pod 从此也都能进去了。
+          en: The copy goes to node-1, which is now open to every other pod too.
+          zh-CN: 副本去了 node-1，不过其他 Pod 从此也都能进去了。
         goal:
-          objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-1 }, count: 1 }
+          objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: 1 }
 
   - name: { en: Waiting for a disk, zh-CN: 在等磁盘 }
     deeper: true

@@ -11,8 +11,8 @@ wordings:
     - PriorityClass 有什么用
     - 抢占式调度的过程
 answer:
-  en: 'The less important programs do: they wait longer, and may be stopped to make room. Each pod takes a priority from its PriorityClass, and if one fits nowhere, the scheduler may preempt, which deletes pods of lower priority on one node. Pods of equal or higher priority are never its victims.'
-  zh-CN: 不太重要的程序让路：它们排在后面，还可能被停掉，好腾出位置。Pod 的优先级来自它的 PriorityClass；如果某个 Pod 哪里都放不下，调度器可以抢占，即删除某个节点上优先级更低的 Pod。优先级相同或更高的 Pod 不会被抢占。
+  en: The less important programs do. A pod’s PriorityClass puts it ahead in the queue. If it fits nowhere, the scheduler preempts pods of lower priority, and never of equal or higher.
+  zh-CN: 不太重要的程序让路。PriorityClass 决定 Pod 排队的先后。如果它哪里都放不下，调度器会抢占优先级更低的 Pod，但从不动相同或更高的。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -45,21 +45,39 @@ files:
         name: high-but-patient
       value: 1000
       preemptionPolicy: Never
-  - name: running.yaml
+  - name: site.yaml
     text: |
-      apiVersion: v1
-      kind: Pod
+      apiVersion: apps/v1
+      kind: Deployment
       metadata:
-        name: web
-        labels: {app: web}
+        name: site
       spec:
-        priorityClassName: medium
-        containers:
-          - name: app
-            image: nginx:1.27
-            resources:
-              requests: {cpu: 4}
+        replicas: 1
+        selector:
+          matchLabels: {app: site}
+        template:
+          metadata:
+            labels: {app: site}
+          spec:
+            priorityClassName: medium
+            containers:
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
+                resources:
+                  requests: {cpu: 4}
       ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
+  - name: api.yaml
+    text: |
       apiVersion: v1
       kind: Pod
       metadata:
@@ -131,7 +149,7 @@ files:
       apiVersion: v1
       kind: Pod
       metadata:
-        name: web
+        name: mail
       spec:
         nodeName: node-1
         priorityClassName: medium
@@ -168,24 +186,22 @@ files:
               requests: {cpu: 4}
 setup:
   - apply: classes.yaml
-  - apply: running.yaml
+  - apply: site.yaml
+  - apply: api.yaml
+  - apply: batch.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 4
 stops:
   - name: { en: The order of the queue, zh-CN: 排队的顺序 }
     text:
-      en: 'In a full hospital, the urgent patient goes first. A pod’s urgency is its **priority**, a number that it gets from a **PriorityClass**. [Both nodes](#board-node) have all their CPUs reserved by pods of priority 100. Watch [the queue](#board-queue): `batch`, with 10, arrives first and waits. `mail`, with 100, arrives later, and still stands ahead of it.'
-      zh-CN: 医院满员时，急症病人先看。Pod 有多急，看的是**优先级**，这个数值来自它引用的 **PriorityClass**。[两个节点](#board-node)的 CPU 都被优先级 100 的 Pod 占满了。看看[队列](#board-queue)：优先级 10 的 `batch` 先到，只能等待；优先级 100 的 `mail` 后到，却排到了它前面。
+      en: 'In a full hospital, the urgent patient goes first. A pod’s urgency is its **priority**, a number that it gets from a **PriorityClass**. Your site and `api` fill [both nodes](#board-node), and `batch`, with priority 10, waits in [the queue](#board-queue). Now `mail` arrives, with 100.'
+      zh-CN: 医院满员时，急症病人先看。Pod 有多急，看的是**优先级**，这个数值来自它引用的 **PriorityClass**。你的网站和 `api` 占满了[两个节点](#board-node)，优先级 10 的 `batch` 正在[队列](#board-queue)里等。这时，优先级 100 的 `mail` 来了。
     do:
-      - apply: batch.yaml
       - apply: mail.yaml
     view: { name: scheduling, section: board, without: [ lanes ] }
     subject: [ queue ]
-    lines: |
-      kind: PriorityClass
-      metadata:
-        name: medium
-      value: 100
+    lines: 'priorityClassName: medium'
     says:
       en: mail came after batch, but its higher priority puts it first in the queue.
       zh-CN: mail 比 batch 来得晚，但优先级更高，排在队首。
@@ -193,10 +209,10 @@ stops:
       - objects: { kind: pods, selector: app=batch, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } }, count: 1 }
       - objects: { kind: pods, selector: app=mail, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } }, count: 1 }
 
-  - name: { en: The first free place, zh-CN: 空位先给谁 }
+  - name: { en: api ends and frees a node, zh-CN: api 结束，空出一个节点 }
     text:
-      en: '[mail](pods/default/mail) could not push anybody out, because the running pods are just as important. But when we delete `api`, both waiting pods are tried again in the order of their priority. `mail` takes the free node, and [batch](pods/default/batch) goes on waiting, however long it has been there.'
-      zh-CN: '[mail](pods/default/mail) 赶不走任何人，因为正在运行的 Pod 和它一样重要。不过我们删掉 `api` 之后，两个等待中的 Pod 会按优先级依次重试：`mail` 得到了空出来的节点，[batch](pods/default/batch) 等得再久，也得继续等。'
+      en: '[mail](pods/default/mail) cannot push anybody out, because the running pods are just as important. Now we delete `api`. One node is free, and [batch](pods/default/batch) has waited longer for it.'
+      zh-CN: '[mail](pods/default/mail) 赶不走任何人，因为正在运行的 Pod 和它一样重要。现在删掉 `api`，空出一个节点，而 [batch](pods/default/batch) 等得更久。'
     do:
       - run: kubectl delete pod api
     view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
@@ -208,54 +224,55 @@ stops:
       - objects: { kind: pods, selector: app=mail, where: { spec.nodeName: { exists: true } }, count: 1 }
       - objects: { kind: pods, selector: app=batch, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } }, count: 1 }
 
-  - name: { en: Low priority runs on spare room, zh-CN: 低优先级用空闲资源 }
+  - name: { en: mail ends and frees it again, zh-CN: mail 结束，节点又空了 }
     text:
-      en: A low priority does not make a pod slower, and no room is saved for future pods. We delete `web` too, and nobody more important is waiting, so [batch](pods/default/batch) finally runs. The cluster is full again, now with one pod of priority 100 and one of priority 10.
-      zh-CN: 优先级低并不会让 Pod 跑得慢，集群也不会特意为别人空着位置。我们把 `web` 也删掉，此时没有更重要的 Pod 在等，[batch](pods/default/batch) 终于运行起来。集群又满了：一个 Pod 优先级是 100，另一个是 10。
+      en: '`mail` has done its work, and we delete it. Only [batch](pods/default/batch) still waits. Will the scheduler save the node for a more important pod, which may come later?'
+      zh-CN: '`mail` 的活干完了，我们把它删掉。还在等的只剩 [batch](pods/default/batch)。调度器会不会空着节点，留给以后更重要的 Pod？'
     do:
-      - run: kubectl delete pod web
+      - run: kubectl delete pod mail
     view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
     subject: [ pods/default/batch ]
     says:
-      en: With nobody ahead of it, batch gets the next free node.
-      zh-CN: 前面没人了，batch 得到了下一个空位。
+      en: No room is saved for later. batch runs, and the cluster is full again.
+      zh-CN: 空位不会留着等人。batch 运行起来，集群又满了。
     goal:
       objects: { kind: pods, selector: app=batch, where: { spec.nodeName: { exists: true } }, count: 1 }
 
-  - name: { en: The victim, zh-CN: 谁被抢占 }
+  - name: { en: The site needs a second copy, zh-CN: 网站需要第二个副本 }
     text:
-      en: 'Now `pay` arrives with priority 1000. The scheduler may delete less important pods for it, which is called **preemption**. Either [node](nodes//*) would do, so it prefers the one whose **victim** has the lowest priority. The victim gets its usual time to shut down. A class with `preemptionPolicy: Never` only waits.'
-      zh-CN: '现在来了优先级 1000 的 `pay`。调度器可以为它删除不那么重要的 Pod，这就是**抢占**。两个[节点](nodes//*)都能腾出位置，它会挑**被抢占者**优先级最低的那个，被抢占的 Pod 照常有时间体面终止。PriorityClass 如果写了 `preemptionPolicy: Never`，就表示放弃抢占。'
+      en: A crowd is coming, and your site needs [a second copy](#decision-pod), which takes a whole [node](nodes//*). It has priority 100. Making room for a pod by deleting less important ones is called **preemption**.
+      zh-CN: 访客马上要多起来，网站需要[第二个副本](#decision-pod)，它要占一整个[节点](nodes//*)，优先级是 100。删除不那么重要的 Pod 来腾位置，叫作**抢占**。
+    aside:
+      en: 'The deleted pod, the **victim**, gets its usual time to shut down. Where several nodes would do, the scheduler prefers the one whose victim has the lowest priority. A class with `preemptionPolicy: Never` only waits.'
+      zh-CN: '**被抢占者**照常有时间体面终止。如果几个节点都能腾出位置，调度器会挑被抢占者优先级最低的那个。PriorityClass 如果写了 `preemptionPolicy: Never`，就表示放弃抢占。'
     keywords: [Preempted, preemptionPolicy]
     poll:
       question:
-        en: A new pod with priority 1000 needs a whole node. Who gives way?
-        zh-CN: 新来的 Pod 优先级是 1000，需要一整个节点。谁会让位？
+        en: site needs a second copy, and both nodes are full. What happens?
+        zh-CN: site 需要第二个副本，两个节点却都满了。会怎样？
       options:
-        - batch
-        - mail
-        - { en: Both, zh-CN: 两个都让 }
+        - { en: batch is deleted, zh-CN: batch 被删除 }
+        - { en: batch is paused, zh-CN: batch 被暂停 }
+        - { en: The copy waits, zh-CN: 副本排队等待 }
       right: 0
       whyNot:
-        - en: Removing mail would also make room, but the scheduler prefers the pod with the lowest priority.
-          zh-CN: 删掉 mail 也能腾出位置，但调度器会优先挑优先级最低的 Pod。
-        - en: The new pod needs only one node, and the scheduler removes no more pods than it has to.
-          zh-CN: 新 Pod 只需要一个节点，调度器不会多删 Pod。
+        - en: Kubernetes cannot pause a pod. To free its CPUs, it must delete the pod.
+          zh-CN: Kubernetes 不能暂停 Pod。要腾出它的 CPU，只能删除它。
+        - en: It would wait among pods that are as important as itself, but batch has a lower priority.
+          zh-CN: 如果别的 Pod 都和它一样重要，它才会等，而 batch 的优先级更低。
     label: { en: May preempt, zh-CN: 可以抢占 }
     do:
-      - apply: pay.yaml
-    view: &victims { name: scheduling, select: pods/default/pay, lastStep: 3 }
-    lines: 'priorityClassName: high'
+      - run: kubectl scale deployment site --replicas=2
+    view: { name: scheduling, lastStep: 3 }
     subject: [podToPlace]
     says:
-      en: The scheduler deletes batch, the least important pod, to make room for pay.
-      zh-CN: 调度器删除了最不重要的 batch，给 pay 腾位置。
+      en: 'Preemption: the scheduler deletes batch, of lower priority, to make room.'
+      zh-CN: 这就是抢占：调度器删除优先级更低的 batch，腾出位置。
     goal:
       - objects: { kind: pods, selector: app=batch, count: 0 }
-      - objects: { kind: pods, selector: app=pay, where: { spec.nodeName: { exists: true } }, count: 1 }
-      - objects: { kind: pods, selector: app=mail, where: { spec.nodeName: { exists: true } }, count: 1 }
+      - objects: { kind: pods, selector: app=site, where: { spec.nodeName: { exists: true } }, count: 2 }
     choices:
-      - label: { en: Never preempts, zh-CN: 从不抢占 }
+      - label: { en: A pod that never preempts, zh-CN: 换一个从不抢占的 Pod }
         do:
           - apply: pay.yaml
             replace: [ { from: high, to: high-but-patient } ]
@@ -270,20 +287,22 @@ stops:
           - objects: { kind: pods, selector: app=batch, where: { spec.nodeName: { exists: true } }, count: 1 }
           - objects: { kind: pods, selector: app=pay, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } }, count: 1 }
 
-  - name: { en: Choose the victim, zh-CN: 决定谁来让位 }
+  - name: { en: Start again and choose the victim, zh-CN: 从头再来，决定谁让位 }
+    deeper: true
     text:
-      en: Now [node-1](nodes//node-1) is filled by two pods of priority 100, and [node-2](nodes//node-2) by `db` alone. [pay](#decision-pod) needs a whole node. Disruption budgets aside, the scheduler compares each node’s most important victim first, and only then the others.
-      zh-CN: 现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，打平了才看其余的。
+      en: We clear the cluster. Now [node-1](nodes//node-1) is filled by two pods of priority 100, and [node-2](nodes//node-2) by `db` alone. [pay](#decision-pod) needs a whole node. Disruption budgets aside, the scheduler compares each node’s most important victim first, and only then the others.
+      zh-CN: 我们清空集群。现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，打平了才看其余的。
     knobs:
       - { name: db, label: { en: The priority of db, zh-CN: db 的优先级 }, min: 50, max: 300, step: 50, start: 200 }
       - { name: pay, label: { en: The priority of pay, zh-CN: pay 的优先级 }, min: 50, max: 300, step: 50, start: 300 }
     do:
-      - run: kubectl delete pods --all
+      - visitors: { service: site, rate: 0 }
+      - run: kubectl delete -f site.yaml
       - apply: full.yaml
       - apply: pay.yaml
         replace: [ { from: high, to: pay } ]
-    since: 3
-    view: *victims
+    since: 4
+    view: { name: scheduling, select: pods/default/pay, lastStep: 3 }
     lines: |
       # PriorityClass db
       value: $KNOB(db)

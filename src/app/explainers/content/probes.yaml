@@ -5,23 +5,28 @@ wordings:
   en: [What is the difference between liveness and readiness probes?, What is a startup probe for?, How does Kubernetes do health checks?, Why is my pod Running but not Ready?, In which ways can a probe check a container?, Why is my slow application killed before it has started?]
   zh-CN: [存活探针和就绪探针的区别, Pod 的健康检查方式, 启动探针有什么用, 探针有哪几种检测方式, Pod 是 Running 却没有就绪, 应用启动慢，被探针反复重启]
 answer:
-  en: One probe asks whether a program can take visitors, another whether it needs a restart, and the third whether it has finished starting. A failed readiness probe takes the pod out of its Services, a failed liveness probe restarts the container, and a startup probe holds both back, and restarts it if the start takes too long. The kubelet runs each as an HTTP request, a TCP connection, a gRPC call or a command.
-  zh-CN: 一种探针问程序能不能接待访客，一种问它要不要重启，一种问它启动完了没有。就绪探针失败，Pod 不再从 Service 接收流量；存活探针失败，容器会被重启；启动探针通过之前，另外两种都不执行，超过时限仍未通过也会重启容器。探针由 kubelet 执行，方式有 HTTP 请求、TCP 连接、gRPC 调用和执行命令四种。
+  en: They ask a program three different questions. A failed readiness probe takes the pod out of its Services, and a failed liveness probe restarts the container. A startup probe holds both back until it has passed once.
+  zh-CN: 它们向程序提三个不同的问题。就绪探针失败，Pod 不再从 Service 接收流量；存活探针失败，容器会被重启。启动探针通过之前，另外两种都不执行。
 
-cluster: { nodes: 1 }
+cluster: { nodes: 3 }
 files:
-  - name: web.yaml
+  - name: site.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
         name: readiness
-        labels: {app: web}
+        labels: {app: site}
       spec:
+        nodeName: node-1
         containers:
-          - name: app
+          - name: site
             image: nginx:1.27
             workingDir: /usr/share/nginx/html
+            env:
+              - name: WORDS
+                value: Hello from my site
+            command: [sh, -c, 'echo "$WORDS" > index.html; exec nginx -g "daemon off;"']
             readinessProbe:
               httpGet: {path: /index.html, port: 80}
               periodSeconds: 3
@@ -30,12 +35,17 @@ files:
       kind: Pod
       metadata:
         name: liveness
-        labels: {app: web}
+        labels: {app: site}
       spec:
+        nodeName: node-2
         containers:
-          - name: app
+          - name: site
             image: nginx:1.27
             workingDir: /usr/share/nginx/html
+            env:
+              - name: WORDS
+                value: Hello from my site
+            command: [sh, -c, 'echo "$WORDS" > index.html; exec nginx -g "daemon off;"']
             livenessProbe:
               httpGet: {path: /index.html, port: 80}
               periodSeconds: 3
@@ -44,12 +54,17 @@ files:
       kind: Pod
       metadata:
         name: startup
-        labels: {app: web}
+        labels: {app: site}
       spec:
+        nodeName: node-3
         containers:
-          - name: app
+          - name: site
             image: nginx:1.27
             workingDir: /usr/share/nginx/html
+            env:
+              - name: WORDS
+                value: Hello from my site
+            command: [sh, -c, 'echo "$WORDS" > index.html; exec nginx -g "daemon off;"']
             startupProbe:
               httpGet: {path: /index.html, port: 80}
               periodSeconds: 3
@@ -57,9 +72,9 @@ files:
       apiVersion: v1
       kind: Service
       metadata:
-        name: web
+        name: site
       spec:
-        selector: {app: web}
+        selector: {app: site}
         ports: [{port: 80}]
   - name: slow.yaml
     text: |
@@ -67,9 +82,10 @@ files:
       kind: Pod
       metadata:
         name: slow
-        labels: {app: web}
+        labels: {app: site}
         annotations: {wheelhouse.dev/behavior: ready-after=$KNOB(needs)s}
       spec:
+        nodeName: node-1
         containers:
           - name: app
             image: nginx:1.27
@@ -86,9 +102,10 @@ files:
       kind: Pod
       metadata:
         name: hangs
-        labels: {app: web}
+        labels: {app: site}
         annotations: {wheelhouse.dev/behavior: 'ready-after=30s,unhealthy-after=50s'}
       spec:
+        nodeName: node-1
         containers:
           - name: app
             image: nginx:1.27
@@ -100,7 +117,7 @@ files:
               periodSeconds: $KNOB(period)
               failureThreshold: 3
             $KNOB(startup.probe)
-  - name: shop.yaml
+  - name: with-database.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
@@ -128,14 +145,14 @@ files:
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: shop
+        name: site
       spec:
         replicas: 3
         selector:
-          matchLabels: {app: web}
+          matchLabels: {app: site}
         template:
           metadata:
-            labels: {app: web}
+            labels: {app: site}
           spec:
             containers:
               - name: app
@@ -147,40 +164,41 @@ files:
                   $KNOB(asks.check)
                   periodSeconds: 5
 setup:
-  - run: ssh node-1 crictl pull nginx:1.27
+  - apply: site.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 2
 stops:
   - name: { en: 'Running, but does it work?', zh-CN: 在运行不等于正常 }
     text:
-      en: A frozen program still runs, but answers nobody. So the **kubelet**, the agent on each node, can test it with a **probe**. Watch three web servers, each named after [its one probe](#lanes). All three probes fetch the same page, here every three seconds, and act after three failures in a row.
-      zh-CN: 卡死的程序还在运行，却谁也不理。所以每个节点上的代理 **kubelet** 可以用**探针**来检查它。看，这三个 Web 服务器各有[一种探针](#lanes)，Pod 就以探针命名。三种探针请求的是同一个页面，这里设为每三秒一次，连续失败三次才采取行动。
+      en: A broken program may still run. So the **kubelet**, the agent on each node, can test it with a **probe**. Your site has [three copies](pods/default/*) here, each named after its one probe. All three probes fetch your page every three seconds.
+      zh-CN: 程序坏了，可能照样在运行。所以每个节点上的代理 **kubelet** 可以用**探针**来检查它。这里你的网站有[三个副本](pods/default/*)，各带一种探针，Pod 就以探针命名。三种探针都是每三秒请求一次你的页面。
+    aside:
+      en: A probe can be an HTTP request, a TCP connection, a gRPC call or a command. By default it acts after three failures in a row.
+      zh-CN: 探针可以是 HTTP 请求、TCP 连接、gRPC 调用或执行命令，默认连续失败三次才采取行动。
     keywords: [httpGet, tcpSocket, exec, grpc, periodSeconds, health check]
-    do:
-      - apply: web.yaml
-      - visitors: { service: web, rate: 3 }
-    view: &cluster { name: cluster }
+    view: { name: cluster, without: [lanes] }
     cause: probe
     subject: [pods/default/readiness, pods/default/liveness, pods/default/startup]
     says:
-      en: Three servers have the same check, each as a different kind of probe.
-      zh-CN: 三个服务器做同样的检查，只是探针的种类不同。
+      en: Three copies of the site, each with another kind of probe for its page.
+      zh-CN: 网站有三个副本，各用一种探针检查自己的页面。
     goal:
       objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
 
   - name: { en: Readiness, zh-CN: 就绪探针 }
     text:
-      en: 'A **readiness probe** asks whether a pod can take requests now. [The Service](services/default/web), the common address of our servers, sends requests only to pods that are Ready. We take the page away from [the pod with that probe](pods/default/readiness). Nothing is restarted: the pod is left out for as long as its probe fails, which suits a temporary problem.'
-      zh-CN: '**就绪探针**问的是：这个 Pod 现在能处理请求吗？[Service](services/default/web) 是三个服务器共同的访问地址，它只把请求发给就绪的 Pod。我们把[带就绪探针的 Pod](pods/default/readiness) 的页面移走。容器不会重启，只是在探针失败期间 Service 不再转发给它，这很适合暂时性的故障。'
+      en: 'A **readiness probe** suits a problem that passes, such as a busy minute. We delete the page in [the copy with that probe](pods/default/readiness). Watch its line to [the Service](services/default/site), and your visitors.'
+      zh-CN: '**就绪探针**适合暂时性的故障，比如一时忙不过来。我们删掉[带就绪探针的副本](pods/default/readiness)里的页面。留意它与 [Service](services/default/site) 之间的连线，还有你的访客。'
     keywords: [readinessProbe, Readiness probe failed, 0/1 Running]
     poll:
       question:
-        en: A readiness probe keeps failing. What happens to the pod?
-        zh-CN: 就绪探针一直失败，Pod 会怎样？
+        en: The readiness copy loses its page. What happens to it?
+        zh-CN: 带就绪探针的副本丢了页面，它会怎样？
       options:
-        - { en: Its container is restarted, zh-CN: 里面的容器被重启 }
+        - { en: It is restarted, zh-CN: 容器被重启 }
         - { en: It is replaced, zh-CN: 被新的 Pod 替换 }
-        - { en: The Service skips it, zh-CN: Service 不再转发给它 }
+        - { en: It gets no visits, zh-CN: 不再收到访问 }
       right: 2
       whyNot:
         - en: A readiness probe never restarts anything. It only decides whether the pod gets requests.
@@ -190,24 +208,22 @@ stops:
     label: { en: The page stays away, zh-CN: 页面一直缺失 }
     do:
       - &hidePage
-        run: kubectl exec readiness -- mv index.html hidden
+        run: kubectl exec readiness -- rm index.html
     play: [probeFails, notReady]
-    view: *cluster
+    view: &cluster { name: cluster }
     subject: [pods/default/readiness]
-    lines: |
-      readinessProbe:
-        httpGet: {path: /index.html, port: 80}
+    lines: 'readinessProbe:'
     says:
-      en: The pod runs on, but it is not Ready, and the Service leaves it out.
+      en: The pod runs on, but the Service sends it no more visits.
       zh-CN: Pod 仍在运行，但不再就绪，Service 不再把请求发给它。
     goal:
       - objects: { kind: pod, name: readiness, where: { 'status.conditions[type=Ready].status': 'False', 'status.containerStatuses[0].restartCount': 0 } }
-      - objects: { kind: endpoints, name: web, where: { 'subsets[0].notReadyAddresses[0].targetRef.name': readiness } }
+      - objects: { kind: endpoints, name: site, where: { 'subsets[0].notReadyAddresses[0].targetRef.name': readiness } }
     choices:
       - label: { en: The page comes back, zh-CN: 页面随后恢复 }
         do:
           - *hidePage
-          - run: kubectl exec readiness -- mv hidden index.html
+          - run: kubectl exec readiness -- sh -c 'echo "$WORDS" > index.html'
         play: [notReady, ready]
         subject: [pods/default/readiness]
         says:
@@ -216,54 +232,63 @@ stops:
         goal:
           objects: { kind: pod, name: readiness, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 0 } }
 
-  - name: { en: Liveness, zh-CN: 存活探针 }
+  - name: { en: The liveness copy loses its page, zh-CN: 带存活探针的副本丢了页面 }
     text:
-      en: Some faults, such as a deadlock, never clear by themselves. A **liveness probe** asks whether the container must be restarted. We take the same page away from [the pod with that probe](pods/default/liveness). After [three failures](#lanes), the kubelet kills its container. The new one gets fresh files from the image, so the probe passes again. Use it only for faults that a restart cures.
-      zh-CN: 死锁之类的故障不会自己消失。**存活探针**问的是：这个容器需要重启吗？我们把[带存活探针的 Pod](pods/default/liveness) 的页面也移走。[连续失败三次](#lanes)后，kubelet 杀死了它的容器。新容器的文件重新取自镜像，所以探针又通过了。只有重启能解决的故障，才适合用它来检查。
+      en: Some faults, such as a deadlock, never clear by themselves. They are the job of a **liveness probe**. We delete the same page in [the copy with that probe](pods/default/liveness). Count [the failures](#lanes), and see what the kubelet does then.
+      zh-CN: 死锁之类的故障不会自己消失。这类故障归**存活探针**管。我们把[带存活探针的副本](pods/default/liveness)里的页面也删掉。数一数[失败的次数](#lanes)，再看 kubelet 怎么做。
     keywords: [livenessProbe, Liveness probe failed]
     do:
-      - run: kubectl exec liveness -- mv index.html hidden
+      - run: kubectl exec liveness -- rm index.html
     play: [stream, container_fileRemoved]
     view: *cluster
     subject: [pods/default/liveness]
-    lines: |
-      livenessProbe:
-        httpGet: {path: /index.html, port: 80}
+    lines: 'livenessProbe:'
+    cause: { kind: restart, of: liveness }
     says:
-      en: The kubelet restarted the container in the same pod, and the page is back.
-      zh-CN: kubelet 在原来的 Pod 里重启了容器，页面恢复了。
+      en: The kubelet restarts the container, and a fresh start brings the page back.
+      zh-CN: kubelet 重启了容器，重新启动后页面恢复了。
     goal:
       - objects: { kind: pod, name: liveness, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 1 } }
       - output: { of: kubectl exec liveness -- ls, contains: index.html }
 
   - name: { en: Startup, zh-CN: 启动探针 }
     text:
-      en: A **startup probe** asks only whether the program has finished starting, and stops at its first success. We start [the pod with that probe](pods/default/startup) afresh, then take its page away, and nobody notices. It stays Ready and answers with errors, just as a pod without probes would. One fault has now had three different results.
-      zh-CN: '**启动探针**只问程序启动完了没有，成功一次之后就不再执行。我们重新启动[带启动探针的 Pod](pods/default/startup)，再移走它的页面，结果谁也没有发现。它依然就绪，对请求却只能返回错误，和没有探针一样。同一个故障，得到了三种不同的结果。'
+      en: '[The third copy](pods/default/startup) has only a **startup probe**, which asks whether the program has finished starting. We delete its page too. Watch your visitors.'
+      zh-CN: '[第三个副本](pods/default/startup)只有**启动探针**，它问的是程序启动完了没有。我们把它的页面也删掉，留意你的访客。'
+    poll:
+      question: { en: The startup copy loses its page. What happens to it?, zh-CN: 带启动探针的副本丢了页面，它会怎样？ }
+      options:
+        - { en: It is restarted, zh-CN: 容器被重启 }
+        - { en: It serves errors, zh-CN: 向访客返回错误 }
+        - { en: It gets no visits, zh-CN: 不再收到访问 }
+      right: 1
+      whyNot:
+        - en: A startup probe restarts only a container that has never passed it. This one passed long ago.
+          zh-CN: 启动探针只重启从未通过的容器，而这个容器早就通过了。
+        - en: That takes a readiness probe. Without one, a running pod counts as Ready.
+          zh-CN: 那需要就绪探针。没有它，运行中的 Pod 就算就绪。
     do:
-      - run: kubectl delete pod startup
-      - apply: web.yaml
-      - run: kubectl exec startup -- mv index.html hidden
-    since: 2
-    view: { name: cluster, without: [addresses] }
+      - run: kubectl exec startup -- rm index.html
+    view: { name: cluster, without: [addresses, lanes] }
+    cause: none
     subject: [pods/default/startup, visitorWindow]
     says:
-      en: Readiness stopped the traffic, liveness restarted the container, and startup did not notice.
-      zh-CN: 就绪探针切断了流量，存活探针重启了容器，启动探针则毫无察觉。
+      en: A startup probe stops once it has passed. Nobody notices, except the visitors.
+      zh-CN: 启动探针通过一次就不再执行。除了访客，谁也没有发现。
     goal:
       - objects: { kind: pod, name: startup, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 0 } }
-      - output: { of: kubectl exec startup -- curl -s localhost/index.html, contains: '404' }
+      - traffic: { service: site, failed: { min: 1 }, seconds: 10 }
 
-  - name: { en: A slow start, zh-CN: 启动很慢的程序 }
+  - name: { en: A new version starts slowly, zh-CN: 新版本启动很慢 }
     text:
-      en: Why have a startup probe, then? To a liveness probe, a program that is still starting looks dead. With the first settings below, [this one](pods/default/slow) is killed each time before it can answer.
-      zh-CN: 那还要启动探针做什么？因为在存活探针看来，还没启动完的程序和卡死的没有两样。按下面最初的设置，[这个服务器](pods/default/slow)每次还没来得及响应，就被杀死了。
+      en: Why have a startup probe, then? To a liveness probe, a program that is still starting looks dead. We replace the three copies with [a version that starts slowly](pods/default/slow).
+      zh-CN: 那还要启动探针做什么？因为在存活探针看来，还没启动完的程序和卡死的没有两样。我们把三个副本换成[一个启动很慢的版本](pods/default/slow)。
     keywords: [failureThreshold]
     knobs:
       - { name: needs, label: { en: 'The program needs, to start', zh-CN: 程序启动所需的时间 }, min: 5, max: 40, step: 5, unit: s, start: 30 }
       - { name: failures, label: { en: Liveness acts after this many failures, zh-CN: 存活探针连续失败几次才重启 }, min: 1, max: 15, start: 3 }
     do:
-      - run: kubectl delete pods -l app=web
+      - run: kubectl delete pods -l app=site
       - apply: slow.yaml
     since: 2
     play: [start, exit, crashAgain]
@@ -335,8 +360,8 @@ stops:
 
   - name: { en: One outage becomes many, zh-CN: 一处故障变成一片 }
     text:
-      en: In [these three servers](pods/default/shop-*), both probes ask the database. We stop [it](pods/default/db-*) for a while. All three fail their liveness probe and are restarted, which cures nothing. After each restart the kubelet waits twice as long, the **back-off**. So when the database returns, [they are still waiting](#lanes), and the outage outlasts its cause.
-      zh-CN: '[这三个服务器](pods/default/shop-*)的两种探针都去检查数据库。我们把[数据库](pods/default/db-*)停掉一段时间。三个服务器的存活探针全部失败，容器被重启，却无济于事。每重启一次，kubelet 的等待时间就翻一倍，这叫**退避**。所以数据库恢复时，[它们还在等](#lanes)，故障比起因持续得更久。'
+      en: Your site now has a database, and in [all three copies](pods/default/site-*) both probes ask it. We stop [the database](pods/default/db-*) for a while. After each restart the kubelet waits twice as long, the **back-off**. Watch [when the copies return](#lanes).
+      zh-CN: '现在网站有了数据库，[三个副本](pods/default/site-*)的两种探针都去检查它。我们把[数据库](pods/default/db-*)停掉一段时间。每重启一次，kubelet 的等待时间就翻一倍，这叫**退避**。留意[副本什么时候恢复](#lanes)。'
     keywords: [cascading failure, dependency, 级联故障, 雪崩]
     knobs:
       - name: outage
@@ -355,25 +380,26 @@ stops:
         start: database
     do:
       - run: kubectl delete pod hangs
-      - apply: shop.yaml
+      - apply: with-database.yaml
       - run: kubectl scale deployment db --replicas=0
       - run: sleep $KNOB(outage.sleep)
       - run: kubectl scale deployment db --replicas=1
-      - run: kubectl wait --for=condition=Ready pod -l app=web --timeout=300s
+      - run: kubectl wait --for=condition=Ready pod -l app=site --timeout=300s
     since: 3
     play: [exit]
+    cause: none
     view: *cluster
     lines: |
       livenessProbe:
         $KNOB(asks.check)
-    subject: [pods/default/shop-*]
+    subject: [pods/default/site-*]
     says:
       en: All three servers were restarted, and stayed down after the database had returned.
       zh-CN: 三个服务器全被重启，数据库恢复之后它们仍迟迟不能工作。
     goal:
-      objects: { kind: pods, selector: app=web, count: 3, where: { 'status.containerStatuses[0].restartCount': { min: 3 } } }
+      objects: { kind: pods, selector: app=site, count: 3, where: { 'status.containerStatuses[0].restartCount': { min: 3 } } }
     measures:
-      kills: { count: killed, of: shop }
+      kills: { count: killed, of: site }
       back: { first: ready, of: db }
       late: { last: ready, after: ready }
     results:

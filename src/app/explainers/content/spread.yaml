@@ -5,8 +5,8 @@ wordings:
   en: [How do topology spread constraints work?, What does maxSkew mean?, How do I spread replicas across availability zones?, Why are all my replicas on the same node?]
   zh-CN: [拓扑分布约束是什么, maxSkew 是什么意思, 如何把副本打散到多个可用区, Pod 为什么分布不均匀]
 answer:
-  en: Spreading is only a preference unless you make it a rule, and even a rule is checked only when a program is placed. That rule is a topology spread constraint. A rollout counts old pods that are about to go, a scale-down ignores the rule, and nothing moves the pods afterwards.
-  zh-CN: 不写成规则，分散就只是一种偏好；即使写了，也只在放置程序的那一刻检查。这种规则叫拓扑分布约束。滚动更新会把即将删除的旧 Pod 算进去，缩容则根本不看约束，事后也没有谁会挪动 Pod。
+  en: Spreading is only a preference, unless you make it a rule. That rule, a topology spread constraint, is checked only when a pod is placed. A rollout or a scale-down can undo it, and nothing moves the pods back.
+  zh-CN: 不写成规则，分散就只是一种偏好。这种规则叫拓扑分布约束，只在放置 Pod 的那一刻检查。滚动更新和缩容都可能破坏分布，事后也没有谁会挪动 Pod。
 
 cluster:
   nodes:
@@ -14,53 +14,63 @@ cluster:
     - { name: node-2, zone: zone-a }
     - { name: node-3, zone: zone-b, cpu: 32 }
 files:
-  - name: web.yaml
+  - name: site.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: web
+        name: site
       spec:
-        replicas: 4
+        replicas: 3
         selector:
-          matchLabels: {app: web}
+          matchLabels: {app: site}
         template:
           metadata:
-            labels: {app: web}
+            labels: {app: site}
           spec:
             topologySpreadConstraints:
               - maxSkew: 1
                 topologyKey: topology.kubernetes.io/zone
                 whenUnsatisfiable: DoNotSchedule
                 labelSelector:
-                  matchLabels: {app: web}
+                  matchLabels: {app: site}
             containers:
-              - name: web
-                image: nginx:1.27
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
                 resources:
                   requests: {cpu: 500m}
+      ---
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
+setup:
+  - apply: site.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 3
 stops:
-  - name: { en: An even start, zh-CN: 开始时很均匀 }
+  - name: { en: A fourth copy must keep the zones even, zh-CN: 第四个副本不能破坏均衡 }
     text:
-      en: 'A power cut can take out a whole building of machines, a **zone**. So we want pods in [both of ours](#board-zone). Left alone, the scheduler only prefers that. The constraint below makes it a rule: a pod may not go to a zone whose [lead over the emptiest](#board-count), the **skew**, would then exceed `maxSkew`. Watch four pods land two and two.'
-      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以我们希望[两个可用区](#board-zone)里都有 Pod，而默认情况下这只是调度器的偏好。下面的约束把它变成硬性规则：放入新 Pod 后，该区比最少的区多出的 [Pod 数量](#board-count)，即**偏差**，不得超过 `maxSkew`。看，四个 Pod 正好一边两个。
+      en: 'A power cut can take out a whole building of machines, a **zone**. So your site should run in both of ours. A **topology spread constraint** makes that a rule: no zone may get ahead of another by more than `maxSkew` pods. Add [a fourth copy](#decision-pod). The large [node-3](nodes//node-3) has by far the most room.'
+      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该两个可用区里都有。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。配置最高的 [node-3](nodes//node-3) 空位最多。
     keywords: [topologySpreadConstraints, topologyKey, didn't match pod topology spread constraints]
     do:
-      - apply: web.yaml
-    view: &board { name: scheduling, section: board }
+      - { apply: site.yaml, replace: [{ from: 'replicas: 3', to: 'replicas: 4' }] }
+    view: { name: scheduling }
     lines: |
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: topology.kubernetes.io/zone
-          whenUnsatisfiable: DoNotSchedule
-          labelSelector:
-            matchLabels: {app: web}
-    subject: [podCount]
+      - maxSkew: 1
+        topologyKey: topology.kubernetes.io/zone
+    subject: [podToPlace]
     says:
-      en: The rule was checked for each pod, and each zone has two.
-      zh-CN: 每放一个 Pod 都检查一次约束，两个可用区各得两个。
+      en: zone-b is already one ahead, so the copy goes to zone-a. Each has two.
+      zh-CN: zone-b 已经多出一个，所以副本去了 zone-a，两边各两个。
     goal: &even
       - &four
         objects: { kind: pods, count: 4 }
@@ -68,23 +78,23 @@ stops:
 
   - name: { en: A rollout, zh-CN: 滚动更新 }
     text:
-      en: Now we change the image, and a **rollout** replaces a few pods at a time. Old and new pods have the same label, so [the rule](#board-rule) counts them together. Where it allows both zones, the much larger node-3 scores best. We stop as the last new pod is placed. An old pod still [counts](#board-count) for zone-a, so the skew is only 1.
-      zh-CN: 现在更换镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 落位的时刻：zone-a 还有一个旧 Pod 被[计入](#board-count)，所以偏差只有 1。
+      en: Now your site gets a new image, and a **rollout** replaces a few pods at a time. Old and new pods have the same label, so [the rule](#board-rule) counts them together. Where it allows both zones, the much larger node-3 scores best. We stop as the last new pod is placed. An old pod still [counts](#board-count) for zone-a.
+      zh-CN: 现在网站换用新镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 落位的时刻：zone-a 还有一个旧 Pod 被[计入](#board-count)。
     do:
-      - { apply: web.yaml, replace: [{ from: '1.27', to: '1.28' }] }
+      - { apply: site.yaml, replace: [{ from: 'http-echo:1.0', to: 'http-echo:1.0.0' }] }
     view: { name: scheduling, section: board, lastStep: 8 }
     subject: [podCount]
     says:
       en: Old and new pods count together, so every placement obeys the rule.
       zh-CN: 新旧 Pod 一起计数，所以每一次放置都合乎约束。
     goal:
-      objects: { kind: deployment, name: web, where: { metadata.generation: 2, status.updatedReplicas: 4 } }
+      objects: { kind: deployment, name: site, where: { metadata.generation: 3, status.updatedReplicas: 4 } }
 
   - name: { en: The old pods leave, zh-CN: 旧 Pod 退场 }
     text:
-      en: Then that old pod is removed, and nobody checks the rule at a removal. The rollout has succeeded, yet it ends [one to three](#board-count). Below the nodes, [each line](#board-lines) is one pod from its placement to its removal, so you can see which ones overlapped.
-      zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有谁会检查约束。更新成功了，结果却是[一比三](#board-count)。节点下方的[每条线](#board-lines)是一个 Pod 从落位到删除的过程，可以看出哪些新旧 Pod 曾经并存。
-    view: *board
+      en: Then that old pod is removed, and nobody checks the rule at a removal. Watch [the two counts](#board-count). Below the nodes, [each line](#board-lines) is one pod from its placement to its removal, so you can see which ones overlapped.
+      zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有谁会检查约束。留意[两边的数量](#board-count)。节点下方的[每条线](#board-lines)是一个 Pod 从落位到删除的过程，可以看出哪些新旧 Pod 曾经并存。
+    view: &board { name: scheduling, section: board }
     subject: [podCount]
     says:
       en: The old pods counted while the new ones were placed, so the rollout ends one to three.
@@ -100,7 +110,7 @@ stops:
     keywords: [matchLabelKeys]
     label: { en: Add matchLabelKeys, zh-CN: 加上 matchLabelKeys }
     do:
-      - apply: web.yaml
+      - apply: site.yaml
         replace: [{ from: DoNotSchedule, to: "DoNotSchedule\n          matchLabelKeys: [pod-template-hash]" }]
     view: *board
     lines: 'matchLabelKeys: [pod-template-hash]'
@@ -122,28 +132,31 @@ stops:
 
   - name: { en: A scale-down, zh-CN: 缩容 }
     text:
-      en: Now we scale from four pods to two, which does not involve the scheduler. The ReplicaSet controller, which keeps the number of pods, chooses which ones go, and it never reads the rule. Among healthy pods, it picks those on the most crowded node, without recounting. So both on node-3 go, and zone-b is [left empty](#board-count). A `kubectl rollout restart` would spread them again.
-      zh-CN: 现在从四个缩到两个，这件事调度器完全不参与。删哪些 Pod，由负责维持副本数的 ReplicaSet 控制器决定，而它从不读这条约束。Pod 都健康时，挤在同一节点上的先删，中途也不重新计数，于是 node-3 上的两个都被删掉，zone-b [一个也不剩](#board-count)。执行 `kubectl rollout restart`，可以重建 Pod，让它们按约束重新调度。
+      en: At night your site needs only two copies, so two of the four must go. Watch [the count of each zone](#board-count).
+      zh-CN: 到了夜里，网站只需要两个副本，四个里要删掉两个。留意[各可用区的数量](#board-count)。
+    aside:
+      en: The ReplicaSet controller chooses. Among healthy pods, it picks those on the most crowded node, without recounting. A `kubectl rollout restart` would spread them again.
+      zh-CN: 删哪些由 ReplicaSet 控制器决定。Pod 都健康时，挤在同一节点上的先删，中途也不重新计数。执行 `kubectl rollout restart`，可以让它们按约束重新调度。
     keywords: [scale down, 缩容]
     poll:
-      question: { en: We scale down to two pods. Who chooses the ones that go?, zh-CN: 缩容到两个 Pod，删哪些由谁决定？ }
+      question: { en: We scale down to two copies. Is each zone sure to keep one?, zh-CN: 缩容到两个副本，两个可用区一定各留一个吗？ }
       options:
-        - { en: The ReplicaSet controller, zh-CN: ReplicaSet 控制器 }
-        - { en: 'The scheduler, by the rule', zh-CN: 调度器，依据分布约束 }
-        - { en: The kubelets, zh-CN: 各节点的 kubelet }
-      right: 0
+        - { en: 'Yes, by the rule', zh-CN: 一定，有约束保证 }
+        - { en: 'No, both may be in one', zh-CN: 不一定，可能同在一区 }
+        - { en: 'Yes, after a pod moves', zh-CN: 一定，Pod 会被挪匀 }
+      right: 1
       whyNot:
         - en: The scheduler uses the rule only to place new pods, and takes no part in a scale-down.
           zh-CN: 调度器只在安排新 Pod 时才用这条约束，缩容时它完全不参与。
-        - en: A kubelet knows only the pods on its own node. In a scale-down, it just stops those that were chosen.
-          zh-CN: kubelet 只了解本节点的 Pod。缩容时，它只负责停掉已被选中的那些。
+        - en: Nothing moves a running pod, however uneven the zones are.
+          zh-CN: 分布再不均匀，也没有谁会挪动运行中的 Pod。
     do:
-      - run: kubectl scale deployment web --replicas=2
+      - run: kubectl scale deployment site --replicas=2
     view: *board
     subject: [podCount]
     says:
-      en: The ReplicaSet controller ignores zones. It removed both pods of zone-b.
-      zh-CN: ReplicaSet 控制器不考虑可用区，把 zone-b 的两个 Pod 都删了。
+      en: The rule counts only when a pod is placed. Both copies in zone-b were removed.
+      zh-CN: 约束只在放置 Pod 时起作用，zone-b 的两个副本都被删了。
     goal:
       - objects: { kind: pods, count: 2 }
       - objects: { kind: pods, where: { spec.nodeName: node-3 }, count: 0 }
@@ -156,8 +169,8 @@ stops:
       - { name: replicas, label: { en: Replicas, zh-CN: 副本数 }, min: 2, max: 6, start: 5 }
       - { name: skew, label: maxSkew, min: 1, max: 4, start: 3 }
     do:
-      - run: kubectl delete deployment web
-      - apply: web.yaml
+      - run: kubectl delete deployment site
+      - apply: site.yaml
         replace:
           - { from: 'replicas: 4', to: 'replicas: $KNOB(replicas)' }
           - { from: 'maxSkew: 1', to: 'maxSkew: $KNOB(skew)' }

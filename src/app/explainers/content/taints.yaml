@@ -13,41 +13,44 @@ wordings:
     - 如何让节点专用于某些 Pod
     - master 节点为什么不运行 Pod
 answer:
-  en: A taint is a “keep out” sign on a machine, and a toleration is a program’s permission to ignore that sign. A taint’s effect is NoSchedule to keep new pods away, PreferNoSchedule to avoid the node if possible, or NoExecute to evict running pods too. A toleration only permits a pod to go there, and does not attract it.
-  zh-CN: 污点是挂在机器上的“闲人免进”，容忍度是程序手里的通行证。污点有三种效果：NoSchedule 不接收新 Pod，PreferNoSchedule 尽量不接收，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
+  en: A taint is a “keep out” sign on a machine. NoSchedule keeps new pods away, and NoExecute evicts running ones too. A toleration permits a pod there, but does not attract it.
+  zh-CN: 污点是挂在机器上的“闲人免进”。NoSchedule 不接收新 Pod，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
 cluster:
   nodes:
-    - { name: node-1, cpu: 16 }
+    - { name: node-1, cpu: 8, zone: zone-a }
     - { name: node-2, zone: zone-a, labels: { team: data } }
 
 files:
-  - name: old.yaml
+  - name: site.yaml
     text: |
-      apiVersion: v1
-      kind: Pod
+      apiVersion: apps/v1
+      kind: Deployment
       metadata:
-        name: old
-        labels: {app: old}
+        name: site
       spec:
-        nodeName: node-2
-        containers:
-          - name: app
-            image: nginx:1.27
-            resources:
-              requests: {cpu: 1}
-  - name: web.yaml
-    text: |
+        replicas: 2
+        selector:
+          matchLabels: {app: site}
+        template:
+          metadata:
+            labels: {app: site}
+          spec:
+            containers:
+              - name: site
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
+                resources:
+                  requests: {cpu: 1}
+      ---
       apiVersion: v1
-      kind: Pod
+      kind: Service
       metadata:
-        name: web
-        labels: {app: web}
+        name: site
       spec:
-        containers:
-          - name: app
-            image: nginx:1.27
-            resources:
-              requests: {cpu: 1}
+        selector: {app: site}
+        ports: [{port: 80, targetPort: 5678}]
   - name: report.yaml
     text: |
       apiVersion: v1
@@ -79,6 +82,20 @@ files:
             image: nginx:1.27
             resources:
               requests: {cpu: 1}
+  - name: old.yaml
+    text: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: old
+        labels: {app: old}
+      spec:
+        nodeName: node-2
+        containers:
+          - name: app
+            image: nginx:1.27
+            resources:
+              requests: {cpu: 1}
   - name: yours.yaml
     text: |
       apiVersion: v1
@@ -95,50 +112,54 @@ files:
             resources:
               requests: {cpu: 1}
 setup:
-  - apply: old.yaml
+  - apply: site.yaml
+  - visitors: { service: site, rate: 3 }
 
 thumbnail: 3
 stops:
-  - name: { en: A node says no, zh-CN: 节点说“不” }
+  - name: { en: 'We taint node-2, and add a copy', zh-CN: 给 node-2 打上污点，再加一个副本 }
     text:
-      en: One machine, [node-2](nodes//node-2), belongs to the data team, and everybody else should keep off. So we put a sign on it, a **taint**. That has a key, a value and an **effect**, which says how strict it is. Watch where [an ordinary pod](#decision-pod) goes. Control-plane nodes are kept free in the same way.
-      zh-CN: '[node-2](nodes//node-2) 这台机器是数据团队专用的，别人都不该用。那就给它挂个牌子，这就是**污点**。污点由键、值和**效果**组成，效果决定它有多严格。看看[一个普通的 Pod](#decision-pod) 会去哪里。控制平面节点也是这样挡住普通 Pod 的。'
+      en: Your site has a copy on each node. But [node-2](nodes//node-2) now belongs to the data team, who put a “keep out” sign on it, a **taint**. Its **effect** says how strict it is. Watch where [a third copy](#decision-pod) goes.
+      zh-CN: 你的网站在两个节点上各有一个副本。可是 [node-2](nodes//node-2) 现在归数据团队专用，他们给它挂上了“闲人免进”的牌子，这就是**污点**。污点的**效果**决定它有多严格。看看[第三个副本](#decision-pod)会去哪里。
+    aside:
+      en: A taint has a key, a value and an effect, as in `team=data:NoSchedule`. Control-plane nodes are kept free in the same way.
+      zh-CN: 污点由键、值和效果组成，如 `team=data:NoSchedule`。控制平面节点也是这样挡住普通 Pod 的。
     keywords: [ had untolerated taint, NoSchedule, PreferNoSchedule ]
     label: NoSchedule
     do:
       - run: kubectl taint node node-2 team=data:NoSchedule
-      - apply: web.yaml
-    view: { name: scheduling, select: pods/default/web }
+      - &third
+        run: kubectl scale deployment site --replicas=3
+    view: { name: scheduling }
     subject: [nodes//node-2]
     says:
-      en: The taint rules node-2 out for web. The pod that already runs there stays.
-      zh-CN: 污点把 web 挡在 node-2 之外，已经在上面运行的 Pod 不受影响。
-    goal:
-      - objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-1 }, count: 1 }
-      - objects: { kind: pods, selector: app=old, where: { spec.nodeName: node-2 }, count: 1 }
+      en: The taint keeps the new copy off node-2. The one already there stays.
+      zh-CN: 污点把新副本挡在 node-2 之外，已经在上面的那个不受影响。
+    goal: &oneStays
+      - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: 2 }
+      - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-2 }, count: 1 }
     choices:
       - label: PreferNoSchedule
         do:
           - run: kubectl taint node node-2 team=data:PreferNoSchedule
-          - apply: web.yaml
+          - *third
         subject: [nodes//node-2]
         says:
-          en: node-2 only loses points. It would still take web if node-1 were full.
-          zh-CN: node-2 只是得分变低了。要是 node-1 满了，web 仍然可以去那里。
-        goal:
-          objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-1 }, count: 1 }
+          en: node-2 only loses points. It would still take the copy if node-1 were full.
+          zh-CN: node-2 只是得分变低了。要是 node-1 满了，副本仍然可以去那里。
+        goal: *oneStays
 
   - name: { en: A toleration, zh-CN: 容忍度 }
     text:
-      en: The team’s own pods need a way in. A **toleration** in a pod names a taint that it will put up with. [The pod report](#decision-pod) tolerates ours, so both nodes pass the filters. But a toleration earns no extra points. [node-1](nodes//node-1) is much larger and scores higher, so the pod goes there.
-      zh-CN: 团队自己的 Pod 总得进得去。在 Pod 里写上**容忍度**，就表示它不介意某个污点。[report](#decision-pod) 容忍了我们的污点，所以两个节点都通过了过滤。可是容忍度并不额外加分，[node-1](nodes//node-1) 大得多、得分更高，Pod 还是去了那里。
+      en: The team’s own pods need a way in. A **toleration** in a pod names a taint that it will put up with. [Their pod report](#decision-pod) has one for the taint of [node-2](nodes//node-2).
+      zh-CN: 数据团队自己的 Pod 总得进得去。在 Pod 里写上**容忍度**，就表示它不介意某个污点。[他们的 Pod report](#decision-pod) 就容忍 [node-2](nodes//node-2) 的污点。
     poll:
       question:
-        en: A new pod, report, tolerates the taint of node-2. Where may it run?
-        zh-CN: 新 Pod report 容忍 node-2 的污点，它可以去哪里？
+        en: report tolerates the taint of node-2. Where may it run?
+        zh-CN: report 容忍 node-2 的污点，它可以去哪里？
       options:
         - { en: Only on node-2, zh-CN: 只能去 node-2 }
-        - { en: 'On node-2, unless that is full', zh-CN: node-2 满了才去别处 }
+        - { en: 'On node-2, unless full', zh-CN: node-2 满了才去别处 }
         - { en: On either node, zh-CN: 两个节点都可以 }
       right: 2
       whyNot:
@@ -154,21 +175,19 @@ stops:
         - {key: team, value: data}
     subject: [nodes//node-1]
     says:
-      en: report may use node-2, but node-1 scores higher and gets it.
-      zh-CN: report 可以去 node-2，但 node-1 得分更高。
+      en: A toleration permits, but does not attract. The emptier node-1 wins.
+      zh-CN: 容忍度只是允许，并不吸引。更空的 node-1 胜出。
     goal:
       objects: { kind: pods, selector: app=report, where: { spec.nodeName: node-1 }, count: 1 }
 
   - name: { en: A dedicated node, zh-CN: 专用节点 }
     text:
-      en: To dedicate a node, you therefore need two things. The taint keeps other pods out, and a **node selector** brings yours in by demanding a label. [node-2](nodes//node-2) also has the label `team=data`. [The pod train](#decision-pod) tolerates the taint and selects that label, so only this node is left.
-      zh-CN: 所以专用节点要两头配合：用污点挡住别人，再用 **nodeSelector** 要求某个标签，把自己的 Pod 引进来。[node-2](nodes//node-2) 上还有一个 `team=data` 标签，[train](#decision-pod) 既容忍污点，又指定了这个标签，于是只剩这一个节点可选。
+      en: To dedicate a node, you therefore need two things. The taint keeps other pods out, and a **node selector** brings yours in by demanding a label. [node-2](nodes//node-2) also has the label `team=data`. [The pod train](#decision-pod) tolerates the taint and selects that label.
+      zh-CN: 所以专用节点要两头配合：用污点挡住别人，再用 **nodeSelector** 要求某个标签，把自己的 Pod 引进来。[node-2](nodes//node-2) 上还有一个 `team=data` 标签，[train](#decision-pod) 既容忍污点，又指定了这个标签。
     do:
       - apply: train.yaml
     view: { name: scheduling, select: pods/default/train }
     lines: |
-      tolerations:
-        - {key: team, value: data}
       nodeSelector: {team: data}
     subject: [nodes//node-2]
     says:
@@ -179,24 +198,28 @@ stops:
 
   - name: { en: Evict the others, zh-CN: 把别人请走 }
     text:
-      en: '[The pod old](#cluster-ghost) was there before the taint, and has been left alone. The third effect, **NoExecute**, also removes running pods. `old` is deleted, while [train](pods/default/train) stays, because a toleration that names no effect covers all three. A failed node gets a NoExecute taint too, which by default pods tolerate for five minutes.'
-      zh-CN: '[old](#cluster-ghost) 比污点来得早，一直没人动它。第三种效果 **NoExecute** 连正在运行的 Pod 也不放过：`old` 被删除了，[train](pods/default/train) 则留了下来，因为不写效果的容忍度对三种效果都适用。节点故障时，Kubernetes 也会打上 NoExecute 污点，Pod 默认容忍它五分钟。'
+      en: One copy of [your site](pods/default/site-*) was on node-2 before the taint, and has been left alone. Now the team adds the strictest effect, **NoExecute**. Watch that copy, and your visitors.
+      zh-CN: '[你的网站](pods/default/site-*)有一个副本比污点来得早，一直留在 node-2 上。现在数据团队加上了最严格的效果 **NoExecute**。留意那个副本，还有你的访客。'
+    aside:
+      en: '`train` stays, because a toleration that names no effect covers all three. A failed node gets a NoExecute taint too, which by default pods tolerate for five minutes.'
+      zh-CN: '`train` 留了下来，因为不写效果的容忍度对三种效果都适用。节点故障时，Kubernetes 也会打上 NoExecute 污点，Pod 默认容忍它五分钟。'
     keywords: [NoExecute]
     do:
       - run: kubectl taint node node-2 team=data:NoExecute
-    view: { name: cluster, without: [ lanes, labels ] }
+    view: { name: cluster, without: [ lanes, labels, names ] }
+    cause: none
     subject: [ nodes//node-2 ]
     says:
-      en: NoExecute evicts old. train tolerates the taint, and stays.
-      zh-CN: NoExecute 驱逐了 old；train 容忍这个污点，留了下来。
+      en: NoExecute evicts the site’s copy, and a new one starts on node-1.
+      zh-CN: NoExecute 驱逐了网站的副本，新的副本在 node-1 上启动。
     goal:
-      - objects: { kind: pods, selector: app=old, count: 0 }
+      - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: 3 }
       - objects: { kind: pods, selector: app=train, where: { spec.nodeName: node-2 }, count: 1 }
 
-  - name: { en: Claim the node, zh-CN: 独占这个节点 }
+  - name: { en: Start again and claim node-2, zh-CN: 从头再来，独占 node-2 }
     text:
-      en: We start again, with somebody else’s pod, `old`, on [node-2](nodes//node-2). Then we taint that node, and create [your pod](pods/default/yours).
-      zh-CN: 从头再来一次：[node-2](nodes//node-2) 上运行着别人的 Pod `old`。我们给这个节点打上污点，再创建[你的 Pod](pods/default/yours)。
+      en: The data team has left, and taken its pods and its taints. A stranger’s pod, `old`, has moved onto [node-2](nodes//node-2). Now you taint that node, and create [a pod of your own](pods/default/yours).
+      zh-CN: 数据团队撤走了，他们的 Pod 和污点也都没了。别人的 Pod `old` 住进了 [node-2](nodes//node-2)。现在轮到你给这个节点打污点，再创建[你自己的 Pod](pods/default/yours)。
     knobs:
       - { name: effect, label: { en: The taint’s effect, zh-CN: 污点的效果 }, options: [ PreferNoSchedule, NoSchedule, NoExecute ], start: NoSchedule }
       - name: tolerates
@@ -208,13 +231,14 @@ stops:
         switch: { on: { line: 'nodeSelector: {team: data}' } }
         start: 'on'
     do:
-      - run: kubectl delete pods --all
+      - run: kubectl delete pod report train
       - run: kubectl taint node node-2 team-
       - apply: old.yaml
       - run: kubectl taint node node-2 team=data:$KNOB(effect)
       - apply: yours.yaml
     since: 4
-    view: { name: cluster, without: [ lanes ] }
+    view: { name: cluster, without: [ lanes, names ] }
+    cause: none
     lines: |
       spec:
         $KNOB(tolerates.line)
