@@ -17,11 +17,11 @@ export async function openLecture(page: Page, lecture: string): Promise<void> {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 64'));
   await page.goto(`./?lecture=${lecture}&lang=en`);
-  await expect.poll(() => screenOf(page), SLOW).toMatch(/ 0-done-0$/);
+  await expect.poll(() => screenOf(page), SLOW).toMatch(/ 0-(done|slide)-0$/);
 }
 
 /** Presses a key of the clicker, and returns the screen that it leads to. */
-export async function press(page: Page, key: 'PageDown' | 'PageUp'): Promise<string> {
+export async function press(page: Page, key: 'PageDown' | 'PageUp' | 'ArrowRight' | 'ArrowLeft'): Promise<string> {
   const before = await screenOf(page);
   await page.keyboard.press(key);
   await expect.poll(async () => (await screenOf(page)) || before, SLOW).not.toBe(before);

@@ -72,3 +72,41 @@ test('a link that names no lecture says so, and the page works', async ({ page }
   await openWorld(page, '?lecture=intro&lang=en');
   await expect(page.getByText('There is no lecture or demo called “intro”')).toBeVisible();
 });
+
+test('the class chooses the words of its site, keeps them over a reload, and takes the controller’s seat', async ({ page }) => {
+  test.setTimeout(300_000);
+  await openLecture(page, 'introduction');
+  await expect(page.getByTestId('lecture-slide')).toContainText('Who has to get up?');
+  await page.getByTestId('lecture-words').fill('Room 4: hi!');
+  await expectAccessible(page, '[data-testid=lecture-slide]');
+  expect(await press(page, 'PageDown')).toBe('what-is-kubernetes 0-slide-1');
+
+  await page.reload();
+  await expect.poll(() => screenOf(page), { timeout: 60_000 }).toBe('what-is-kubernetes 0-slide-1');
+  await pressUntil(page, /^self-healing 1-done/);
+  await expect(page.getByTestId('visitor-window')).toContainText('Room 4: hi!');
+
+  const seat = page.getByTestId('seat-panel');
+  while (!(await page.getByTestId('demo-name').textContent())?.includes('you are the controller')) await press(page, 'PageDown');
+  await expect(seat.getByTestId('seat-known')).toContainText('You know of 2');
+  await page.keyboard.press('ArrowLeft');
+  await expect(seat.locator('[data-chosen]')).toContainText('Create a pod');
+  await page.keyboard.press('ArrowRight');
+  await expect(seat.getByTestId('seat-verdict')).toContainText('would have done the same');
+
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('demo-name')).toHaveText('Now the real controller does it', { timeout: 60_000 });
+  await expect(seat).toBeHidden();
+});
+
+test('a ready worksheet draws the cluster before a question, and not its result', async ({ page }) => {
+  test.setTimeout(180_000);
+  await openWorld(page, '?lang=en');
+  await page.getByTestId('presenter').click();
+  await page.getByTestId('lecture-print-scheduling').click();
+  const [paper] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('lecture-worksheet').click()]);
+
+  const part = paper.locator('main > section', { hasText: 'How many run?' });
+  await expect(part.locator('[data-testid=cluster-pod][data-name^=site]')).toHaveCount(1, { timeout: 120_000 });
+  await expect(paper.getByTestId('worksheet-picture')).toHaveCount(6);
+});

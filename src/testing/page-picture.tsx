@@ -27,7 +27,7 @@ startTranslations();
 replaceWorker(() => new InlineWorker() as WorkerLike);
 
 // These modules add their texts as they load, which they can only once the translations have started.
-const { showChapterEnd } = await import('#app/ui/actions/demos/present.ts');
+const { openChapter, showChapterEnd } = await import('#app/ui/actions/demos/present.ts');
 const { clearScene } = await import('#app/ui/actions/demos/scene.ts');
 const { Picture } = await import('#app/ui/app/reading/ReadingPage.tsx');
 const { KeptRoomContext } = await import('#app/ui/diagram/cluster/kept-room.ts');
@@ -121,4 +121,4 @@ export function showRecordedStop(recorder: Recorder): Promise<void> {
   return showChapterEnd(recorder.marks.filter(({ joined }) => !joined).length - 1);
 }
 
-export { showChapterEnd };
+export { openChapter, showChapterEnd };

@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // Plays each explainer and each case of a check once, and checks its goals, notes, pictures and demo in that run.
 import { expect, test } from 'vitest';
-import { chaptersOf, textIn } from '#app/scenes/story/chapters.ts';
+import { type Chapter, chaptersOf, textIn } from '#app/scenes/story/chapters.ts';
 import { isAtEnd } from '#app/scenes/story/stops.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { decodeSession, encodeSession } from '#app/state/share.ts';
@@ -9,8 +9,9 @@ import { useWorld } from '#app/state/world.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import { StopPictures } from '#testing/cluster-picture/one-scene.ts';
 import { placementNoteCodes, playExplainer } from '#testing/explainers.ts';
-import { drawPicture, pageDriver, showChapterEnd, showRecordedStop } from '#testing/page-picture.tsx';
+import { drawPicture, openChapter, pageDriver, showChapterEnd, showRecordedStop } from '#testing/page-picture.tsx';
 import { drawnText, unshownClaims } from '#testing/picture-claims.ts';
+import { screenSpoilers, worksheetSpoilers } from '#testing/questions.ts';
 import { isInShare } from '#testing/test-share.ts';
 import { readExplainers } from '../../../tools/explainer-files.ts';
 import { caseExplainer } from './check-case.ts';
@@ -40,6 +41,18 @@ async function expectProof(place: string, { says }: Branch, plan?: Explainer['pl
   expect.soft(unshown, `${place}. The picture says:${drawnText(picture)}`).toEqual([]);
 }
 
+/** Expects a chapter's question to be drawn before its action. The page must be at the end of the chapter before it. */
+async function expectNoSpoiler(session: SavedSession, chapters: readonly Chapter[], index: number) {
+  const [chapter, before] = [chapters[index]!, useWorld.getState().model];
+  if (!chapter.mark.question) return;
+
+  await openChapter(index);
+  expect.soft(await screenSpoilers(chapter, before), `the question of chapter ${index + 1}`).toEqual([]);
+
+  const isPrinted = chapter === chapters.find(({ mark }) => mark.question && !mark.deeper);
+  if (isPrinted) expect.soft(await worksheetSpoilers(session, chapter, before), 'the worksheet').toEqual([]);
+}
+
 /** Presents the demo from its link, and expects a true chapter for each stop. */
 async function expectSoundDemo(explainer: Explainer, recorded: SavedSession) {
   const cluster = pageDriver(explainer.id);
@@ -53,6 +66,7 @@ async function expectSoundDemo(explainer: Explainer, recorded: SavedSession) {
   expect(chapters.map(({ mark }) => mark.name)).toEqual(explainer.stops.map(({ name }) => name));
 
   for (const [index, { branches }] of explainer.stops.entries()) {
+    await expectNoSpoiler(session, chapters, index);
     for (let step = 0; !isAtEnd(chapters, index, useWorld.getState()); step++) {
       expect(step, `the steps of chapter ${index + 1}`).toBeLessThan(MAX_STEPS);
       await cluster.update({ type: 'story', move: 'next', playing: false });
@@ -68,7 +82,7 @@ async function expectSoundDemo(explainer: Explainer, recorded: SavedSession) {
 }
 
 test.each(EXPLAINERS.map((explainer, index) => [explainer.id, explainer, index] as const))(
-  'every stop and choice of %s reaches its goal and shows it, no sound rule gets a note, nothing moves, and its shared demo is true',
+  'every stop and choice of %s reaches its goal and shows it, no sound rule gets a note, nothing moves, and its shared demo is true and draws no question after its action',
   { timeout: 300_000 },
   async (id, explainer, index) => {
     const notes = new Set<string | undefined>();

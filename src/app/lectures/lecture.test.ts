@@ -4,7 +4,7 @@ import { chaptersOf } from '#app/scenes/story/chapters.ts';
 import { type Cursor, START, stopAfter, stopBefore } from '#app/scenes/story/stops.ts';
 import { hostDriver } from '#server/host-driver.ts';
 import { readExplainer } from '../../../tools/explainer-files.ts';
-import { type Lecture, READY_LECTURES, minutesOfDemo, presentedStops, readyLecture } from './lecture.ts';
+import { type Lecture, presentedStops, readyLecture } from './lecture.ts';
 import { readLecture, writeLecture } from './link.ts';
 
 function linkOf(lecture: Lecture): URL {
@@ -15,11 +15,6 @@ function linkOf(lecture: Lecture): URL {
 
 const read = (query: string) => readLecture(new URL(`https://example.org/${query}`));
 const demo = await recordDemo(readExplainer('pending'), hostDriver());
-
-test.each(Object.entries(READY_LECTURES))('the lecture %s takes about 45 minutes', (_id, demos) => {
-  const minutes = demos.reduce((sum, id) => sum + minutesOfDemo(readExplainer(id)), 0);
-  expect(Math.abs(minutes - 45)).toBeLessThanOrEqual(5);
-});
 
 test('a link names a ready lecture, or lists the demos of another', () => {
   expect(linkOf(readyLecture('traffic')).search).toBe('?lang=en&lecture=traffic');

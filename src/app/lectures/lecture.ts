@@ -1,4 +1,4 @@
-// A lecture is a list of demos and sheets in a link. It has no content of its own.
+// A lecture is a list of demos and sheets in a link. Only the ready lectures add slides of their own, which are in ready/.
 //
 // `?lecture=introduction` is a ready lecture, and `?lecture=pod,flow` a teacher's own. An entry such as `own1` is the first of the sessions
 // in the fragment, `#lecture=…`, which are encoded as a shared session is.
@@ -9,12 +9,16 @@ import type { FileText, SavedSession } from '#protocol/index.ts';
 export const LECTURE_PARAMETER = 'lecture';
 export const LECTURE_FRAGMENT = '#lecture=';
 
-/** Their ids are public. Each takes about 45 minutes by `minutesOf`. */
+/** Their ids are public. */
 export const READY_LECTURES = {
   introduction: ['what-is-kubernetes', 'pod', 'flow', 'services', 'self-healing'],
-  scheduling: ['scheduling', 'pending', 'affinity', 'spread', 'taints'],
-  traffic: ['services', 'labels', 'dns', 'service-types', 'ingress', 'probes'],
+  scheduling: ['scheduling', 'affinity', 'spread', 'taints', 'pending', 'preemption'],
+  traffic: ['labels', 'dns', 'service-types', 'ingress', 'probes'],
+  running: ['rolling-update', 'configuration', 'crash-loop', 'volumes'],
 } as const satisfies Record<string, readonly ExplainerId[]>;
+
+/** Each ready lecture takes about this long by `minutesOf`. */
+export const READY_MINUTES = 45;
 
 export type ReadyLectureId = keyof typeof READY_LECTURES;
 
@@ -44,14 +48,14 @@ export const readyLecture = (readyId: ReadyLectureId): Lecture => ({ readyId, en
 export const presentedStops = ({ stops }: Pick<Explainer, 'stops'>): readonly Stop[] =>
   stops.filter(({ text, isDeeper }) => text && !isDeeper);
 
-const MINUTES = { step: 1, question: 1.5, summary: 1 };
+const MINUTES = { step: 1, question: 1.5, slide: 1 };
 
-/** Estimates the time of a demo in class. */
-export function minutesOf(steps: number, questions: number): number {
-  return Math.round(steps * MINUTES.step + questions * MINUTES.question + MINUTES.summary);
+/** Estimates the time of a demo in class. By default its only slide is its summary. */
+export function minutesOf(steps: number, questions: number, slides = 1): number {
+  return Math.round(steps * MINUTES.step + questions * MINUTES.question + slides * MINUTES.slide);
 }
 
-export function minutesOfDemo(explainer: Pick<Explainer, 'stops'>): number {
+export function minutesOfDemo(explainer: Pick<Explainer, 'stops'>, slides?: number): number {
   const stops = presentedStops(explainer);
-  return minutesOf(stops.length, stops.filter(({ poll }) => poll).length);
+  return minutesOf(stops.length, stops.filter(({ poll }) => poll).length, slides);
 }

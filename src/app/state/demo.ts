@@ -19,11 +19,18 @@ export type PictureSteps = {
   readonly count: number;
   /** The clicker begins with this step, because an earlier chapter has walked through those before it. */
   readonly first?: number;
-} & (
-  | { readonly of: 'decision' | 'path'; readonly id: number; readonly pod?: string }
-  /** `moves` has the last move of each step. */
-  | { readonly of: 'board'; readonly moves: readonly number[]; readonly workload: string }
-);
+} &
+  /** A question is asked over `asked`, the first decision of the action, in which none of its pods has a node yet. */
+  (
+    | {
+        readonly of: 'decision' | 'path';
+        readonly id: number;
+        readonly pod?: string;
+        readonly asked?: { readonly id: number; readonly pod: string } | undefined;
+      }
+    /** `moves` has the last move of each step. */
+    | { readonly of: 'board'; readonly moves: readonly number[]; readonly workload: string }
+  );
 
 /** The facts that are established when a chapter's end is reached. */
 export interface ChapterEnd {

@@ -178,11 +178,11 @@ stops:
     label: { en: Free the CPUs, zh-CN: 腾出 CPU }
     do:
       - run: kubectl delete pod batch
-    view: { name: scheduling, section: board, without: [ lanes ] }
+    view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
     subject: [ nodes//node-3 ]
     says:
-      en: The scheduler tries again by itself, and the copy starts on node-3.
-      zh-CN: 调度器自动重试，副本在 node-3 上启动。
+      en: The scheduler tries again by itself, and the copy goes to node-3.
+      zh-CN: 调度器自动重试，副本去了 node-3。
     goal:
       objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-3 }, count: 2 }
     choices:

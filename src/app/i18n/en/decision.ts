@@ -134,6 +134,7 @@ export default {
     },
   },
   skew: 'skew {{skew}} if here (max {{max}})',
+  shortSkew: 'skew {{skew}} {{sign}} {{max}}',
   related: {
     near: 'needed',
     ratherNear: 'liked',

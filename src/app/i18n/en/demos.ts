@@ -30,8 +30,10 @@ export default {
     ready: {
       introduction: { title: 'Introduction to Kubernetes', about: 'Pods, Deployments, Services, and what happens when they fail.' },
       scheduling: { title: 'Scheduling', about: 'How a node is chosen, why a pod waits, and how to steer it.' },
-      traffic: { title: 'Traffic', about: 'Services, names, the ways in from outside, and probes.' },
+      traffic: { title: 'Traffic', about: 'Labels, names, the ways in from outside, and probes.' },
+      running: { title: 'Running a site', about: 'Updates, settings, crashes and storage.' },
     },
+    words: 'Our site says:',
     demosHeading: 'Demos',
     tickHint:
       'Choose a demo to present it, or tick several for a lecture of your own. Your own demos and sheets are listed here once they have a title.',

@@ -134,6 +134,7 @@ export default {
     },
   },
   skew: '放入后偏差 {{skew}}（上限 {{max}}）',
+  shortSkew: '偏差 {{skew}} {{sign}} {{max}}',
   related: {
     near: '必须靠近',
     ratherNear: '尽量靠近',

@@ -24,8 +24,10 @@ export default {
     ready: {
       introduction: { title: 'Kubernetes 入门', about: 'Pod、Deployment、Service，以及出了故障会怎样。' },
       scheduling: { title: '调度', about: '节点是怎么选出来的，Pod 为什么等待，又该如何控制。' },
-      traffic: { title: '流量', about: 'Service、域名、从外部访问的方式，以及探针。' },
+      traffic: { title: '流量', about: '标签、域名、从外部访问的方式，以及探针。' },
+      running: { title: '网站的日常运维', about: '更新、配置、崩溃和存储。' },
     },
+    words: '我们的网站上写着：',
     demosHeading: '演示',
     tickHint: '点一个演示直接开始，或者勾选几个，组成你自己的一堂课。你自己的演示和讲义有了标题后，也会列在这里。',
     materials: '你的演示和讲义',

@@ -5,6 +5,7 @@ import { useDemo } from '#app/state/demo.ts';
 import { takenOverParagraph } from '#app/state/reading.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { useMemoryPause } from '#app/state/memory-pause.ts';
+import { useIsLectureSlide } from '#app/lectures/state.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
 import { usePorts } from '../actions/ports.ts';
@@ -43,6 +44,9 @@ const SlideFooter = lazyComponent(async () => (await import('../features/demos/S
 const sheetFooter = () => import('../features/demos/sheets/SheetFooter.tsx');
 const SheetFooter = lazyComponent(async () => (await sheetFooter()).SheetFooter, { preload: false });
 const SheetCover = lazyComponent(async () => (await sheetFooter()).SheetCover, { preload: false });
+const LectureCover = lazyComponent(async () => (await import('../features/demos/lectures/LectureSlides.tsx')).LectureCover, {
+  preload: false,
+});
 const PanelTabs = lazyComponent(async () => (await import('./PanelTabs.tsx')).PanelTabs);
 const EmbedBar = lazyComponent(async () => (await import('./EmbedBar.tsx')).EmbedBar);
 const SearchDialog = lazyComponent(async () => (await import('../features/search/SearchDialog.tsx')).SearchDialog);
@@ -77,10 +81,12 @@ function useSlideKind(): 'summary' | 'question' | 'inspector' | 'picture' {
   return isInspected && !hasTool ? 'inspector' : 'picture';
 }
 
-/** A file of a presented sheet, or the demos that an empty cluster offers. */
+/** A slide, a file of a presented sheet, or the demos that an empty cluster offers. */
 function OverTheView(): React.ReactNode {
   const isPresenting = useActivity() === 'presenting';
-  return useHasSheet() ? isPresenting && <SheetCover /> : <OfferedDemos />;
+  const hasSheet = useHasSheet();
+  if (useIsLectureSlide()) return <LectureCover />;
+  return hasSheet ? isPresenting && <SheetCover /> : <OfferedDemos />;
 }
 
 function Footer(): React.ReactNode {

@@ -16,6 +16,7 @@ import { progressOf } from './workloads.ts';
 
 const ROUTERS_MAX = 30;
 const RULES_MAX = 30;
+const INGRESS_CONTROLLER = 'ingress-nginx';
 const GATEWAY_CONTROLLER = 'nginx-gateway';
 
 /** The workload of an ingress controller, or the one that was provisioned for a Gateway. */
@@ -82,6 +83,13 @@ function partsOf({ cluster, workloads, services }: Sources, proxy: Proxy): reado
   return [proxy.workload, ...proxy.services, ...jobs];
 }
 
+/** Lists the proxies' Services, also one that has been applied a moment before its controller. */
+function proxyServices({ services, workloads }: Sources, proxies: readonly Proxy[]): readonly Service[] {
+  const awaitsController = (service: Service): boolean =>
+    service.spec?.selector?.['app.kubernetes.io/name'] === INGRESS_CONTROLLER && !workloads.some((each) => selectsPodsOf(service, each));
+  return [...proxies.flatMap((proxy) => proxy.services), ...services.filter(awaitsController)];
+}
+
 function hasReadyPod(workload: ApiObject): boolean {
   const progress = progressOf(workload);
   return 'ready' in progress && progress.ready > 0;
@@ -132,7 +140,7 @@ export function readRouting(sources: Sources): Routing {
       ...(router.kind === 'Gateway' && { routeCount: all.filter(({ parents }) => parents.includes(router.key)).length }),
     })),
     proxies,
-    folded: new Set(folded),
+    folded: new Set([...folded, ...proxyServices(sources, proxies)]),
     hiddenPods: folded.filter(({ kind }) => kind === 'Job').flatMap((job) => cluster.podsOf(job).filter(isTerminal).map(keyOf)),
   };
 }

@@ -1,5 +1,6 @@
 // Asks the cluster about the end of a chapter: the steps of its picture, and whether its closing sentence is true.
 import { boardSteps } from '#app/scenes/board/steps.ts';
+import { useLecture } from '#app/lectures/state.ts';
 import { isReading } from '#app/state/mode.ts';
 import { type ChapterEnd, useDemo } from '#app/state/demo.ts';
 import { useWorld, world } from '#app/state/store.ts';
@@ -20,12 +21,19 @@ async function findLeadingPod(sinceUs: number): Promise<string | undefined> {
 
 const isReadyDemo = (): boolean => useDemo.getState().demo.readyId !== undefined;
 
+/** A ready lecture walks through a decision in its first part, and later shows only results. */
+function isLaterInLecture(): boolean {
+  const { lecture, index } = useLecture.getState();
+  return lecture?.readyId !== undefined && index > 0;
+}
+
 /** Every decision has steps of these kinds. Any other, such as a preemption's, is worth a press whenever it comes. */
 const ROUTINE_STEPS: ReadonlySet<string> = new Set(['start', 'filter', 'score']);
 
 /** Returns the number of a decision's steps that a ready demo has walked through before a chapter. */
 function walkedSteps(chapters: readonly Chapter[], chapter: Chapter): number {
   if (!isReadyDemo()) return 0;
+  if (isLaterInLecture()) return Infinity;
 
   const earlier = chapters.slice(0, chapters.indexOf(chapter)).map(({ mark }) => mark);
   const decisions = earlier.filter(({ view, section, deeper }) => view === 'scheduling' && section !== 'board' && !deeper);
@@ -48,6 +56,18 @@ async function findDecision(pod: string, walked: number): Promise<ChapterEnd['st
   return { of: 'decision', id: latest.messageId, pod, count: steps.length, first: Math.min(walked, Math.max(0, routineCount)) };
 }
 
+/** Finds the decision that a chapter is about and, if its question names no pod, the first one since a time. */
+async function findChapterDecision(chapters: readonly Chapter[], chapter: Chapter, sinceUs: number): Promise<ChapterEnd['steps']> {
+  const { pod, question, fromInput = -1 } = chapter.mark;
+  const steps = await findDecision(pod ?? (await findLeadingPod(sinceUs)) ?? '', walkedSteps(chapters, chapter));
+  if (steps?.of !== 'decision' || pod !== undefined || !question) return steps;
+
+  const fromUs = useWorld.getState().model.inputs[fromInput]?.atUs ?? sinceUs;
+  const { attempts } = await world.query({ type: 'attempts', pod: '', limit: MAX_ATTEMPTS });
+  const first = attempts.findLast(({ atUs, later }) => atUs >= fromUs && !later);
+  return { ...steps, asked: first && { id: first.messageId, pod: first.pod } };
+}
+
 async function findPath(sinceUs: number): Promise<ChapterEnd['steps']> {
   const { path } = await world.query({ type: 'network' });
   const { model } = useWorld.getState();
@@ -66,7 +86,7 @@ async function findMoves(chapters: readonly Chapter[], chapter: Chapter): Promis
   const lastMoves = boardSteps(board.moves).map(({ last }) => last);
   const moves = lastMoves.filter((move) => board.moves[move]?.action === action || move === lastMoves.at(-1));
   const isWalked = isReadyDemo() && chapters.some((each, index) => index < chapters.indexOf(chapter) && each.mark.section === 'board');
-  return { of: 'board', moves, workload, count: moves.length, first: isWalked ? moves.length - 1 : 0 };
+  return { of: 'board', moves, workload, count: moves.length, first: isWalked || isLaterInLecture() ? moves.length - 1 : 0 };
 }
 
 /** Finds the outcome that ends a chapter, if the caption at the playhead would not tell it: under a decision, or after a later input. */
@@ -88,7 +108,7 @@ async function findUntoldOutcome(chapter: Chapter): Promise<ChapterEnd['outcome'
 async function findSteps(chapters: readonly Chapter[], chapter: Chapter, sinceUs: number): Promise<ChapterEnd['steps']> {
   const { mark } = chapter;
   if (mark.view === 'scheduling' && mark.section === 'board') return findMoves(chapters, chapter);
-  if (mark.view === 'scheduling') return findDecision(mark.pod ?? (await findLeadingPod(sinceUs)) ?? '', walkedSteps(chapters, chapter));
+  if (mark.view === 'scheduling') return findChapterDecision(chapters, chapter, sinceUs);
 
   const viewed = viewMarkOf(chapters, chapters.indexOf(chapter));
   const hasPath = viewed?.view === 'network' && viewed.section === 'path' && (viewed === mark || !mark.offset);

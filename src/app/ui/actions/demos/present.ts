@@ -98,7 +98,9 @@ async function findEnd(chapters: readonly Chapter[], index: number): Promise<Cha
 function arrive(stop: Cursor, end: ChapterEnd, step: number): void {
   if (!useDemo.getState().isDriving) return;
   const first = currentMode().name === 'reading' ? 0 : (end.steps?.first ?? 0);
-  if (end.steps) showStep(end.steps, stop.phase === 'question' ? 0 : Math.max(step, first));
+  const asked = end.steps?.of === 'decision' ? end.steps.asked : undefined;
+  if (end.steps && stop.phase === 'question') showStep({ ...end.steps, ...asked }, 0);
+  else if (end.steps) showStep(end.steps, Math.max(step, first));
   if (stop.phase === 'done' && currentChapters()[stop.index]?.mark.section === 'trials') offerTrials();
   setStop(stop, false, end);
 }

@@ -61,7 +61,8 @@ function Panel({ knobStop, isReady }: { readonly knobStop: KnobStop; readonly is
 
 export function DemoKnobs({ explainerId }: { readonly explainerId: string }): React.ReactNode {
   const { t } = useTranslation('demos');
-  const explainer = useResolved(useCallback(() => loadExplainer(explainerId), [explainerId]));
+  const whole = useResolved(useCallback(() => loadExplainer(explainerId), [explainerId]));
+  const explainer = useLecture((state) => state.explainer) ?? whole;
   const chapters = useChapters();
   const cursor = useCursor(chapters);
   const isAnswered = useIsAnswered(cursor);

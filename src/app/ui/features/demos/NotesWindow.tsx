@@ -1,6 +1,7 @@
 import { useEffect, useLayoutEffect } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { useIsLectureSlide } from '#app/lectures/state.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { useHasSheet } from '#app/state/sheet.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -23,6 +24,7 @@ import { useToldSequence } from '#app/state/sequence.ts';
 import { ClosingProblem } from './ClosingProblem.tsx';
 
 const SheetNotes = lazyComponent(async () => (await import('./sheets/SheetLayer.tsx')).SheetNotes, { preload: false });
+const LectureNotes = lazyComponent(async () => (await import('./lectures/LectureSlides.tsx')).LectureNotes, { preload: false });
 
 const KEYS = new Map([
   ['PageDown', nextStop],
@@ -103,11 +105,14 @@ export function NotesWindow({ popup }: { readonly popup: Window }): React.JSX.El
   const { i18n } = useTranslation('demos');
   const theme = usePreferences((state) => state.theme);
   const hasSheet = useHasSheet();
+  const isSlide = useIsLectureSlide();
   useEffect(() => watchWindow(popup), [popup]);
+
+  const demoNotes = isSlide ? <LectureNotes /> : <Notes />;
   return (
     <>
       <Appearance key={`${theme} ${i18n.language}`} popup={popup} />
-      {createPortal(hasSheet ? <SheetNotes /> : <Notes />, popup.document.body)}
+      {createPortal(hasSheet ? <SheetNotes /> : demoNotes, popup.document.body)}
     </>
   );
 }

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { useIsLectureSlide } from '#app/lectures/state.ts';
 import { placeAmongShown } from '#app/scenes/story/stops.ts';
 import { useChapters, useCursor, useIsAnswered } from '../../actions/demos/chapters.ts';
 import { useIsSummary } from '../../actions/demos/slide.ts';
@@ -15,12 +16,13 @@ export function SlideFooter(): React.JSX.Element {
   const cursor = useCursor(chapters);
   const isAnswered = useIsAnswered(cursor);
   const isSummary = useIsSummary();
+  const isLectureSlide = useIsLectureSlide();
   const { number, count } = placeAmongShown(chapters, cursor);
   useAutoHide();
   return (
     <footer className={styles['footer']} aria-label={t('hands.label')} aria-live="polite" data-testid="demo-footer">
-      {!isSummary && <Tally mark={chapters[cursor.index]?.mark} cursor={cursor} showsRight={isAnswered} />}
-      <DeeperButton className={styles['deeper']} />
+      {!isSummary && !isLectureSlide && <Tally mark={chapters[cursor.index]?.mark} cursor={cursor} showsRight={isAnswered} />}
+      {!isLectureSlide && <DeeperButton className={styles['deeper']} />}
       <div className={styles['progress']} style={{ backgroundSize: `${(100 * number) / (count || 1)}%` }} />
     </footer>
   );

@@ -103,7 +103,9 @@ export function Strip({
 }: StripProps): React.JSX.Element {
   const { t } = useTranslation('demos');
   const isPressPending = useIsPressPending();
-  const { lecture, index, isOver, isJoining } = useLecture();
+  const { lecture, index, slide, isOver, isJoining } = useLecture();
+  const shownPhase = slide ? 'slide' : phase;
+  const hasPrevious = buttons.hasPrevious || index > 0 || (slide?.index ?? 0) > 0;
   useRootFlag('data-joining', isJoining);
   useRootFlag('data-demo-opening', chapter === 0);
   return (
@@ -112,8 +114,8 @@ export function Strip({
       aria-label={label}
       data-testid="demo-strip"
       data-chapter={chapter}
-      data-phase={isOver ? 'end' : phase}
-      data-step={step}
+      data-phase={isOver ? 'end' : shownPhase}
+      data-step={slide?.index ?? step}
       data-steps-left={hasStepsLeft || undefined}
       data-moving={isMoving || isPressPending || isJoining || undefined}
     >
@@ -121,9 +123,9 @@ export function Strip({
         <p className={styles['heading']} aria-live="polite">
           {isOver ? <strong data-testid="demo-name">{t('lecture.afterwards')}</strong> : heading}
         </p>
-        <Buttons {...buttons} {...(lecture && { hasPrevious: buttons.hasPrevious || index > 0, hasNext: !isOver })} />
+        <Buttons {...buttons} {...(lecture && { hasPrevious, hasNext: !isOver })} />
       </div>
-      {!isOver && children}
+      {!isOver && !slide && children}
       <LecturePosition />
     </section>
   );

@@ -7,6 +7,7 @@ import { recordDemo } from '#app/explainers/recorder.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { type OpenOutcome, importCluster, leaveDemo } from '#app/state/clusters/open.ts';
+import type { ClusterDriver } from '#app/state/driver.ts';
 import { type WorkerLike, WorldClient, isNotDownloaded } from '#app/state/worker-client.ts';
 import { startWorker } from '#app/state/world-worker.ts';
 import { baseOf, currentMode } from '#app/state/mode.ts';
@@ -17,16 +18,18 @@ import '../../kit/texts/demos.ts';
 
 let requests = 0;
 
-/** Records a demo script in a separate worker, so that the page stays responsive. */
-export async function recordInBackground(script: Explainer): Promise<SavedSession> {
+/** Works on a cluster in a separate worker, so that the page stays responsive. */
+export async function inBackground<Result>(work: (cluster: ClusterDriver) => Promise<Result>): Promise<Result> {
   const worker = startWorker();
   const client = new WorldClient({ create: () => worker as unknown as WorkerLike, onDeath: () => undefined, onSlow: () => undefined });
   try {
-    return await recordDemo(script, client);
+    return await work(client);
   } finally {
     worker.terminate();
   }
 }
+
+export const recordInBackground = (script: Explainer): Promise<SavedSession> => inBackground((cluster) => recordDemo(script, cluster));
 
 export async function openReadyDemo(id: string): Promise<OpenOutcome> {
   if (!EXPLAINER_IDS.includes(id)) {

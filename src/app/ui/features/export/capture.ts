@@ -1,7 +1,7 @@
 // Copies the open view into a canvas of 16:9, with a demo's browser beside it and a caption below. It reads the DOM, so views need no export code.
 import i18next from 'i18next';
 import { domToCanvas } from 'modern-screenshot';
-import { inlineFonts } from './fonts.ts';
+import { inlineFonts } from '../../kit/inline-fonts.ts';
 import { Stage } from './stage.ts';
 import { useDemo } from '#app/state/demo.ts';
 import { VIEW_PANEL_ID } from '#app/state/views.ts';

@@ -1,6 +1,9 @@
-// The keys with which a teacher makes the class's move. A clicker has only two, and sends PageUp and PageDown.
+// The keys with which a teacher makes the class's move. A clicker has only two.
 import { useEffect, useState } from 'react';
+import { useLecture } from '#app/lectures/state.ts';
 import { hasSeatClicker } from '#app/state/seat.ts';
+import { type Direction, nextStop, previousStop } from '../../actions/demos/clicker.ts';
+import { clickerDirection } from '../../actions/demos/clicker-keys.ts';
 import { isImeKey } from '../../kit/ime.ts';
 import { isTyping } from '../../kit/shortcuts.ts';
 
@@ -32,10 +35,21 @@ export function useVote(options: readonly Option[], isOn: boolean): string | und
     option.run?.();
   }
 
-  function actionOf({ key, target }: KeyboardEvent): (() => void) | undefined {
-    if (key === 'PageDown' && chosen) return () => play(chosen);
-    if ((key === 'PageDown' || key === 'PageUp') && hasSeatClicker())
-      return () => setChosenId(usable[(usable.findIndex((each) => each === chosen) + 1) % usable.length]?.id);
+  /** A lecture must not get stuck in its seat. Forward goes on while nothing is chosen, and back leaves after the last option. */
+  function choose(direction: Direction): void {
+    const next = usable[usable.findIndex((each) => each === chosen) + 1];
+    if (!useLecture.getState().lecture) return setChosenId((next ?? usable[0])?.id);
+    if (direction === 'next') return void nextStop();
+
+    setChosenId(next?.id);
+    if (!next) void previousStop();
+  }
+
+  function actionOf(event: KeyboardEvent): (() => void) | undefined {
+    const { key, target } = event;
+    const direction = clickerDirection(event);
+    if (direction === 'next' && chosen) return () => play(chosen);
+    if (direction && hasSeatClicker()) return () => choose(direction);
 
     const option = isTyping(target) ? undefined : options.find((_, index) => letterOf(index) === key.toUpperCase());
     return option && (() => play(option));

@@ -4,8 +4,8 @@ import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOnDisk } from '#app/state/address.ts';
 import { type Outline, topicsIn } from '#app/explainers/outline.ts';
-import { type Lecture, READY_LECTURE_IDS, type ReadyLectureId, readyLecture } from '#app/lectures/lecture.ts';
 import { ENTRIES_MAX, picturesOfLecture, writeLecture } from '#app/lectures/link.ts';
+import { type Lecture, READY_LECTURE_IDS, READY_MINUTES, type ReadyLectureId, readyLecture } from '#app/lectures/lecture.ts';
 import { pageAddress } from '#app/state/reading.ts';
 import { closeLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
@@ -37,7 +37,7 @@ interface LectureProps {
 function Actions({ lecture, outline, title }: LectureProps & { readonly title: string }): React.JSX.Element {
   const { t } = useTranslation(['demos', 'sharing']);
   const id = lecture.readyId ?? 'own';
-  const minutes = lecture.entries.reduce((sum, entry) => sum + minutesOfEntry(entry, outline), 0);
+  const minutes = lecture.readyId ? READY_MINUTES : lecture.entries.reduce((sum, entry) => sum + minutesOfEntry(entry, outline), 0);
 
   function handout(): Handout {
     const link = pageAddress();

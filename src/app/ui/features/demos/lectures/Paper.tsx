@@ -16,8 +16,13 @@ import type { DemoText } from '#protocol/index.ts';
 import { demoText } from '../../../actions/demos/chapters.ts';
 import { usePreferences } from '../../../kit/preferences.ts';
 import { QrCode } from '../../../kit/QrCode.tsx';
+import { inlineFonts } from '../../../kit/inline-fonts.ts';
+import { copyAppearance } from '../notes-window.ts';
+import { slidesOf } from './entries.ts';
+import { inOneLine, loadPlanParts, loadWorksheetParts } from './load-parts.ts';
 import css from './paper.css?inline';
-import { type Part, type PrintedStep, loadPart } from './parts.ts';
+import { PaperPicture } from './PaperPicture.tsx';
+import type { Part, PrintedStep } from './parts.ts';
 
 export type PaperKind = 'plan' | 'worksheet';
 
@@ -57,6 +62,7 @@ function PlanPart({ part, startMinute }: { readonly part: Part; readonly startMi
         {textOf(part.title)} <small>{t('lecture.paper.time', { from: startMinute, to: startMinute + part.minutes })}</small>
       </h2>
       <Still part={part} />
+      {part.leadIn && <p>{part.leadIn}</p>}
       <ol>
         {part.steps
           .filter((step) => !step.deeper)
@@ -80,11 +86,17 @@ function PlanPart({ part, startMinute }: { readonly part: Part; readonly startMi
 
 function WorksheetPart({ part }: { readonly part: Part }): React.JSX.Element {
   const { t } = useTranslation('demos');
+  const [first, ...others] = part.steps.filter(({ question, deeper }) => question && !deeper);
   return (
     <section>
       <h2>{textOf(part.title)}</h2>
-      <Still part={part} />
-      {part.steps.map((step, index) => !step.deeper && <Question key={index} step={step} hasAnswer={false} />)}
+      {part.before && <PaperPicture before={part.before} />}
+      {first && <Question step={first} hasAnswer={false} />}
+      <div className="further">
+        {others.map((step, index) => (
+          <Question key={index} step={step} hasAnswer={false} />
+        ))}
+      </div>
       <p className="line">{t('lecture.paper.ownWords')}</p>
       <p className="line" />
     </section>
@@ -93,12 +105,14 @@ function WorksheetPart({ part }: { readonly part: Part }): React.JSX.Element {
 
 interface PaperProps {
   readonly title: string;
+  /** The question that a ready lecture answers. */
+  readonly question: string;
   readonly kind: PaperKind;
   readonly parts: readonly Part[];
   readonly lessons: readonly OutlineItem[];
 }
 
-function Paper({ title, kind, parts, lessons }: PaperProps): React.JSX.Element {
+function Paper({ title, question, kind, parts, lessons }: PaperProps): React.JSX.Element {
   const { t } = useTranslation('demos');
   const link = lessonsLink(lessons);
   const startOf = (index: number): number => parts.slice(0, index).reduce((sum, { minutes }) => sum + minutes, 0);
@@ -109,6 +123,13 @@ function Paper({ title, kind, parts, lessons }: PaperProps): React.JSX.Element {
       <p className={kind === 'plan' ? 'aside' : 'line'}>{t(kind === 'plan' ? 'lecture.paper.keys' : 'lecture.paper.name')}</p>
       {parts.map((part, index) =>
         kind === 'plan' ? <PlanPart key={index} part={part} startMinute={startOf(index)} /> : <WorksheetPart key={index} part={part} />,
+      )}
+      {question && kind === 'worksheet' && (
+        <section>
+          <h2>{question}</h2>
+          <p className="line" />
+          <p className="line" />
+        </section>
       )}
       <section className="after">
         <h2>{t('lecture.afterwards')}</h2>
@@ -121,20 +142,29 @@ function Paper({ title, kind, parts, lessons }: PaperProps): React.JSX.Element {
 }
 
 export async function printIn(popup: Window, lecture: Lecture, kind: PaperKind): Promise<void> {
-  const [outline, parts] = await Promise.all([loadOutline(), Promise.all(lecture.entries.map(loadPart))]);
   const t = i18next.getFixedT(null, 'demos');
+  const { document: paper } = popup;
+  paper.body.textContent = t('lecture.preparing');
+
+  const [outline, parts] = await Promise.all([loadOutline(), kind === 'plan' ? loadPlanParts(lecture) : loadWorksheetParts(lecture)]);
+  const question = inOneLine(slidesOf(lecture, 0, 'before')[0]?.page.text ?? '');
   const title = `${lecture.readyId ? t(`lecture.ready.${lecture.readyId}.title`) : t('lecture.paper.untitled')} · ${t(`lecture.${kind}`)}`;
 
-  const { document: paper } = popup;
+  // The worksheet's pictures are drawn with the page's styles, in the light theme.
+  const fonts = kind === 'worksheet' ? await inlineFonts().catch(() => '') : '';
+  if (kind === 'worksheet') copyAppearance(popup);
+  paper.documentElement.dataset['theme'] = 'light';
+
+  paper.body.textContent = '';
   paper.title = title;
   paper.documentElement.lang = i18next.language;
-  paper.head.append(Object.assign(paper.createElement('style'), { textContent: css }));
+  paper.head.append(Object.assign(paper.createElement('style'), { textContent: fonts + css }));
 
   const root = createRoot(paper.body.appendChild(paper.createElement('div')));
-  flushSync(() => root.render(<Paper {...{ title, kind, parts }} lessons={followingLessons(lecture, outline)} />));
+  flushSync(() => root.render(<Paper {...{ title, question, kind, parts }} lessons={followingLessons(lecture, outline)} />));
   popup.addEventListener('pagehide', () => root.unmount());
 
   // A still that cannot be downloaded leaves a gap.
-  await Promise.allSettled([...paper.images].map((image) => image.decode()));
+  await Promise.allSettled([paper.fonts.ready, ...[...paper.images].map((image) => image.decode())]);
   popup.print();
 }

@@ -1,8 +1,8 @@
 // Gathers what a lecture's entries hold for paper: their steps, notes and questions.
 import type { Explainer } from '#app/explainers/explainer.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
 import { type Outline, topicsIn } from '#app/explainers/outline.ts';
 import { withoutMarkup } from '#app/explainers/recorder.ts';
+import type { ClusterBefore } from '#app/lectures/first-question.ts';
 import { type LectureEntry, type OwnMaterial, minutesOf, minutesOfDemo } from '#app/lectures/lecture.ts';
 import { chaptersOf } from '#app/scenes/story/chapters.ts';
 import type { ChapterMark, DemoText } from '#protocol/index.ts';
@@ -20,6 +20,10 @@ export interface Part {
   readonly stillId?: string;
   readonly steps: readonly PrintedStep[];
   readonly summary: DemoText | undefined;
+  /** The words and the notes of the slides that lead into it. */
+  readonly leadIn?: string;
+  /** The cluster before its first question. */
+  readonly before?: ClusterBefore | undefined;
 }
 
 /** A sheet is not read for this estimate. Each of its headings counts as a step. */
@@ -28,7 +32,7 @@ function headingsOf(sheet: string): readonly string[] {
   return [...shown.matchAll(/^#{1,3} +(\S.*)$/gm)].map(([, heading = '']) => heading);
 }
 
-function ownPart({ title, session: { demo, sheet, inputs } }: OwnMaterial): Part {
+export function ownPart({ title, session: { demo, sheet, inputs } }: OwnMaterial): Part {
   // The marks are saved in the order in which they were edited.
   const steps: readonly PrintedStep[] = demo?.marks.length
     ? chaptersOf(inputs, demo.marks).map((chapter) => ({ ...chapter.mark, name: chapter.mark.name ?? titleText(chapter.title) }))
@@ -36,7 +40,7 @@ function ownPart({ title, session: { demo, sheet, inputs } }: OwnMaterial): Part
   return { title, minutes: minutesOf(steps.length, steps.filter(({ question }) => question).length), steps, summary: demo?.summary?.text };
 }
 
-function readyPart(explainer: Explainer): Part {
+export function readyPart(explainer: Explainer): Part {
   const { id, question, answer, stops } = explainer;
   const steps = stops.map(({ name, text, note = text, isDeeper, poll, branches }): PrintedStep => ({
     ...poll,
@@ -47,8 +51,6 @@ function readyPart(explainer: Explainer): Part {
   }));
   return { title: question, minutes: minutesOfDemo(explainer), stillId: id, steps, summary: withoutMarkup(answer) };
 }
-
-export const loadPart = async ({ id, own }: LectureEntry): Promise<Part> => (own ? ownPart(own) : readyPart(await loadExplainer(id)));
 
 export function minutesOfEntry({ id, own }: LectureEntry, outline: Outline): number {
   return own ? ownPart(own).minutes : (topicsIn(outline).find((topic) => topic.id === id)?.minutes ?? 0);

@@ -1,6 +1,7 @@
 // Keeps the place in a lecture for this tab, so that a reload goes on from it.
 import { isObject } from '#lib/base/is-object.ts';
 import type { Lecture } from '#app/lectures/lecture.ts';
+import type { SlidePlace } from '#app/lectures/state.ts';
 import { type SharedStop, checkSharedStop } from '#app/state/saved-demo.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 
@@ -8,12 +9,14 @@ const KEY = 'lecture.place';
 
 interface Place {
   readonly index: number;
+  readonly slide: SlidePlace | undefined;
+  readonly words: string;
   readonly isOver: boolean;
   readonly clusterIds: Partial<Record<number, string>>;
   readonly stop: SharedStop;
 }
 
-const listOf = ({ entries }: Lecture): string => entries.map(({ id }) => id).join();
+const listOf = ({ readyId, entries }: Lecture): string => readyId ?? entries.map(({ id }) => id).join();
 
 export function storePlace(lecture: Lecture, place: Place): void {
   writeStored(KEY, JSON.stringify({ ...place, list: listOf(lecture) }), 'tab');
@@ -27,11 +30,23 @@ function readPlace(): unknown {
   }
 }
 
+function checkSlide(value: unknown): SlidePlace | undefined {
+  const { side, index } = isObject(value) ? value : {};
+  return (side === 'before' || side === 'after') && typeof index === 'number' ? { side, index } : undefined;
+}
+
 export function storedPlace(lecture: Lecture): Place | undefined {
   const value = readPlace();
   if (!isObject(value) || value['list'] !== listOf(lecture)) return undefined;
 
-  const { index, isOver, clusterIds, stop } = value;
+  const { index, slide, words, isOver, clusterIds, stop } = value;
   if (typeof index !== 'number' || !lecture.entries[index] || !isObject(clusterIds) || !isObject(stop)) return undefined;
-  return { index, isOver: isOver === true, clusterIds: clusterIds as Place['clusterIds'], stop: checkSharedStop(stop) };
+  return {
+    index,
+    slide: checkSlide(slide),
+    words: typeof words === 'string' ? words : '',
+    isOver: isOver === true,
+    clusterIds: clusterIds as Place['clusterIds'],
+    stop: checkSharedStop(stop),
+  };
 }

@@ -3,7 +3,6 @@
 // Each entry is a cluster like any other demo's. One that has been opened is opened again on the way back, with its show of hands.
 import '../../../kit/texts/demos.ts';
 import i18next from 'i18next';
-import { loadExplainer } from '#app/explainers/load.ts';
 import { LECTURE_FRAGMENT, LECTURE_PARAMETER, type Lecture, type LectureEntry, READY_LECTURE_IDS } from '#app/lectures/lecture.ts';
 import { ENTRIES_MAX, entryCountOf, picturesOfLecture, readLecture, writeLecture } from '#app/lectures/link.ts';
 import { isAboutTime } from '#app/scenes/lanes/about-time.ts';
@@ -14,14 +13,15 @@ import { type OpenOutcome, importCluster, openSavedCluster } from '#app/state/cl
 import { type DemoState, setHands, useDemo } from '#app/state/demo.ts';
 import { useShownStop } from '#app/state/demo-stop.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
-import { changeLecture, forgetLecture, useLecture } from '#app/lectures/state.ts';
+import { type SlidePlace, changeLecture, forgetLecture, useLecture } from '#app/lectures/state.ts';
 import { currentMode } from '#app/state/mode.ts';
 import type { SharedStop } from '#app/state/saved-demo.ts';
+import { isInSeat } from '#app/state/seat.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { worker } from '#app/state/world.ts';
 import type { SavedSession } from '#protocol/index.ts';
-import { demoText } from '../../../actions/demos/chapters.ts';
+import { currentCursor, demoText } from '../../../actions/demos/chapters.ts';
 import { type Direction, moveWithin, setLecturePlayer } from '../../../actions/demos/clicker.ts';
 import { showDemoDialog } from '../../../actions/demos/panels.ts';
 import { hasStop, openSharedStop, showDemoEnd, startDemo, stopOnScreen } from '../../../actions/demos/present.ts';
@@ -31,10 +31,12 @@ import { useViewRules } from '../../../actions/useViewRules.ts';
 import { dismissNotice, notify, notifyUntilRead, reasonOf } from '../../../kit/notices.ts';
 import { setPreference } from '../../../kit/preferences.ts';
 import { recordInBackground } from '../open.ts';
+import { loadEntryExplainer, slidesOf } from './entries.ts';
 import { storePlace, storedPlace } from './place.ts';
 
-/** The recordings of the ready demos, by their ids. */
-const recordings = new Map<string, Promise<SavedSession>>();
+/** The recordings of the entries by their indexes, and the words of the site in them. */
+const recordings = new Map<number, Promise<SavedSession>>();
+let recordedWords = '';
 
 /** The clusters and the shows of hands of the entries that have been opened, by their indexes. */
 let clusterIds: Partial<Record<number, string>> = {};
@@ -43,35 +45,48 @@ let hands: Partial<Record<number, DemoState['hands']>> = {};
 /** The presses, in order. The presenter's own queue drops its moves when a demo ends. */
 let presses: Promise<unknown> = Promise.resolve();
 
-function sessionOf({ id, own }: LectureEntry): Promise<SavedSession> {
-  if (own) return Promise.resolve(own.session);
+/** Forgets the entries that have been recorded or opened. */
+function startAfresh(words: string): void {
+  recordings.clear();
+  [recordedWords, clusterIds, hands] = [words, {}, {}];
+}
 
-  const recording = recordings.get(id) ?? loadExplainer(id).then(recordInBackground);
-  recordings.set(id, recording);
-  recording.catch(() => recordings.delete(id));
+async function record(lecture: Lecture, index: number): Promise<SavedSession> {
+  const own = lecture.entries[index]?.own;
+  if (own) return own.session;
+
+  const { demo, ...session } = await recordInBackground(await loadEntryExplainer(lecture, index, recordedWords));
+  // A ready lecture sums up only the steps that it shows, on a slide of its own.
+  return { ...session, demo: demo && lecture.readyId ? { ...demo, summary: undefined } : demo };
+}
+
+function recordingOf(lecture: Lecture, index: number): Promise<SavedSession> {
+  const recording = recordings.get(index) ?? record(lecture, index);
+  recordings.set(index, recording);
+  recording.catch(() => recordings.delete(index));
   return recording;
 }
 
 /** Records the next entry, and downloads the simulator's code for it. A failure is reported when the entry is opened. */
 function prepareNext(): void {
   const { lecture, index } = useLecture.getState();
-  const next = lecture?.entries[index + 1];
-  if (!next) return;
+  if (!lecture?.entries[index + 1]) return;
 
-  sessionOf(next).then(
+  recordingOf(lecture, index + 1).then(
     ({ inputs }) => worker().preload({ inputs: inputs.map(({ input }) => input), queries: [] }),
     () => undefined,
   );
 }
 
-async function openCluster(entry: LectureEntry, index: number): Promise<OpenOutcome> {
+async function openCluster(lecture: Lecture, index: number): Promise<OpenOutcome> {
+  const entry = lecture.entries[index] as LectureEntry;
   const known = clusterIds[index];
   if (known !== undefined && known === useCluster.getState().info?.id) return 'opened';
 
   const reopened = known === undefined ? 'missing' : await openSavedCluster(known);
   if (reopened !== 'missing') return reopened;
 
-  const session = await sessionOf(entry);
+  const session = await recordingOf(lecture, index);
   if (entry.own) return openLink({ session, ...(entry.own.files && { files: entry.own.files }) });
   return importCluster(session, { origin: 'new', name: i18next.t('clusterName', { ns: 'demos', title: demoText(session.demo?.title) }) });
 }
@@ -83,21 +98,32 @@ async function goToStop(at: 'start' | 'end' | SharedStop): Promise<void> {
 }
 
 function keepPlace(): void {
-  const { lecture, index, isOver, isJoining } = useLecture.getState();
-  if (lecture && !isJoining) storePlace(lecture, { index, isOver, clusterIds, stop: stopOnScreen() });
+  const { lecture, index, slide, isOver, isJoining } = useLecture.getState();
+  if (lecture && !isJoining) storePlace(lecture, { index, slide, words: recordedWords, isOver, clusterIds, stop: stopOnScreen() });
 }
 
-async function openEntry(lecture: Lecture, index: number, at: 'start' | 'end' | SharedStop): Promise<OpenOutcome> {
-  const entry = lecture.entries[index] as LectureEntry;
+/** Returns the slide that the clicker meets first on one side of an entry, if there is any. */
+function firstSlide(lecture: Lecture, index: number, side: SlidePlace['side'], direction: Direction): SlidePlace | undefined {
+  const count = slidesOf(lecture, index, side).length;
+  return count === 0 ? undefined : { side, index: direction === 'next' ? 0 : count - 1 };
+}
+
+async function openEntry(
+  lecture: Lecture,
+  index: number,
+  at: 'start' | 'end' | SharedStop,
+  slide: SlidePlace | undefined,
+): Promise<OpenOutcome> {
   if (useLecture.getState().lecture === lecture) hands[useLecture.getState().index] = useDemo.getState().hands;
 
   changeLecture({ isJoining: true });
   try {
-    const outcome = await openCluster(entry, index);
+    const outcome = await openCluster(lecture, index);
     if (outcome !== 'opened') return outcome;
 
     clusterIds[index] = useCluster.getState().info?.id;
-    changeLecture({ lecture, index, isOver: false });
+    const explainer = lecture.entries[index]?.own ? undefined : await loadEntryExplainer(lecture, index, recordedWords);
+    changeLecture({ lecture, index, explainer, slide, isOver: false });
     await goToStop(at);
     setHands(hands[index] ?? {});
     prepareNext();
@@ -130,17 +156,62 @@ useShownStop.subscribe(({ closed }, before) => {
   if (closed !== before.closed && useLecture.getState().showsLanes) changeLecture({ showsLanes: false });
 });
 
-async function move(direction: Direction): Promise<void> {
-  const { lecture, index, isOver, showsLanes } = useLecture.getState();
-  if (!lecture) return;
-  if (direction === 'previous' && (isOver || showsLanes)) return changeLecture({ isOver: false, showsLanes: false });
-  if (direction === 'next' && !showsLanes && !isOver && (await hasLanesToShow())) return changeLecture({ showsLanes: true });
-  if (!isOver && (await hasStopWithin(direction))) return moveWithin(direction);
+// A jump to another chapter, such as “Go deeper”, puts the slide away.
+useDemo.subscribe(({ stop }, before) => {
+  const { slide, isJoining } = useLecture.getState();
+  if (slide && !isJoining && stop && stop.index !== before.stop?.index) changeLecture({ slide: undefined });
+});
 
+async function leaveEntry(lecture: Lecture, direction: Direction): Promise<void> {
+  const { index, isOver } = useLecture.getState();
   const nextIndex = index + (direction === 'next' ? 1 : -1);
-  if (lecture.entries[nextIndex]) await openEntry(lecture, nextIndex, direction === 'next' ? 'start' : 'end');
+  const [at, side] = direction === 'next' ? (['start', 'before'] as const) : (['end', 'after'] as const);
+
+  if (lecture.entries[nextIndex]) await openEntry(lecture, nextIndex, at, firstSlide(lecture, nextIndex, side, direction));
   else if (direction === 'next' && !isOver) changeLecture({ isOver: true });
   else if (isInFrame) handKeysBack(direction);
+}
+
+async function moveFromSlide(lecture: Lecture, slide: SlidePlace, direction: Direction): Promise<void> {
+  const { index, words } = useLecture.getState();
+  if (words !== recordedWords) {
+    startAfresh(words);
+    if ((await openEntry(lecture, index, 'start', slide)) !== 'opened') return;
+  }
+
+  const nextIndex = slide.index + (direction === 'next' ? 1 : -1);
+  if (slidesOf(lecture, index, slide.side)[nextIndex]) return changeLecture({ slide: { ...slide, index: nextIndex } });
+  if ((slide.side === 'after') === (direction === 'next')) return leaveEntry(lecture, direction);
+
+  // The slides take the place of the demo's first screen, which has only its title.
+  if (slide.side === 'before') await moveWithin('next');
+  changeLecture({ slide: undefined });
+}
+
+async function moveFromStop(lecture: Lecture, index: number, direction: Direction): Promise<void> {
+  const wasOnDetour = useDemo.getState().demo.prepared !== undefined;
+  const hasMoved = await hasStopWithin(direction);
+  if (hasMoved) await moveWithin(direction);
+
+  // The class's moves in a seat are a detour. It ends in the seat again, where the class has had its turn.
+  if (direction === 'next' && wasOnDetour && isInSeat(useWorld.getState().model)) await moveWithin(direction);
+
+  const slide = firstSlide(lecture, index, direction === 'next' ? 'after' : 'before', direction);
+  const hasLeftDemo = !hasMoved || (direction === 'previous' && currentCursor().index < 0);
+  if (slide && hasLeftDemo) changeLecture({ slide });
+  else if (!hasMoved) await leaveEntry(lecture, direction);
+}
+
+async function move(direction: Direction): Promise<void> {
+  const { lecture, index, slide, isOver, showsLanes } = useLecture.getState();
+  if (!lecture) return;
+
+  if (direction === 'previous' && isOver) return changeLecture({ isOver: false });
+  if (direction === 'previous' && showsLanes && !slide) return changeLecture({ showsLanes: false });
+  if (isOver) return leaveEntry(lecture, direction);
+  if (slide) return moveFromSlide(lecture, slide, direction);
+  if (direction === 'next' && !showsLanes && (await hasLanesToShow())) return changeLecture({ showsLanes: true });
+  return moveFromStop(lecture, index, direction);
 }
 
 function moveInLecture(direction: Direction): Promise<void> {
@@ -169,12 +240,15 @@ globalThis.addEventListener('pagehide', keepPlace);
 
 async function begin(lecture: Lecture, isReloaded: boolean): Promise<OpenOutcome> {
   const place = isReloaded ? storedPlace(lecture) : undefined;
-  [clusterIds, hands] = [place?.clusterIds ?? {}, {}];
+  startAfresh(place?.words ?? '');
+  clusterIds = place?.clusterIds ?? {};
   forgetLecture();
+  changeLecture({ words: recordedWords });
 
   const preparing = { kind: 'done', text: i18next.t('lecture.preparing', { ns: 'demos' }) } as const;
   notifyUntilRead(preparing);
-  const outcome = await openEntry(lecture, place?.index ?? 0, place?.stop ?? 'start');
+  const slide = place ? place.slide : firstSlide(lecture, 0, 'before', 'next');
+  const outcome = await openEntry(lecture, place?.index ?? 0, place?.stop ?? 'start', slide);
   dismissNotice(preparing);
 
   if (outcome === 'opened') changeLecture({ isOver: place?.isOver === true });

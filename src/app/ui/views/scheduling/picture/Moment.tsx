@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Note } from '#app/ui/diagram/Card.tsx';
 import { formatVirtualSecond } from '#app/ui/kit/virtualTime.ts';
 import { useAllAttempts } from '../data.ts';
@@ -9,7 +10,9 @@ const US_PER_S = 1_000_000;
 export function Moment({ atUs, pod }: { readonly atUs: number; readonly pod: string }): React.ReactNode {
   const { t } = useTranslation('scheduling');
   const count = useAllAttempts().filter((each) => each.atUs > atUs && each.pod !== pod && each.node !== '' && !each.later).length;
-  if (count === 0) return undefined;
+  // Under a question, the number would be a part of the answer.
+  const isAsking = useViewRules((rules) => rules.isAsking);
+  if (count === 0 || isAsking) return undefined;
 
   const time = formatVirtualSecond(atUs - (atUs % US_PER_S));
   return <Note data-testid="decision-moment">{t('picture.decidedBefore', { time, count })}</Note>;

@@ -1,6 +1,7 @@
 // Draws a zone in a scheduling decision: its count, its skew and its volumes.
 import { useTranslation } from 'react-i18next';
 import { type DecisionFrame, type Region, type SceneNode, volumesIn } from '#app/scenes/scheduling/scene.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
 import { NodeZone } from './Stage.tsx';
@@ -15,6 +16,7 @@ export const diskAnchor = (region: string, claim: string): string => `disk ${reg
 
 function Heading({ frame: { step, found }, region: { name, nodes, count, limit } }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
+  const isSlide = useViewRules((rules) => rules.isSlide);
   const isChosen = nodes.some(({ verdict }) => verdict === 'chosen');
   // Spreading by host name makes each node a region.
   const isNode = nodes[0]?.node.name === name;
@@ -32,7 +34,7 @@ function Heading({ frame: { step, found }, region: { name, nodes, count, limit }
           tone={limit.skew > limit.max ? 'bad' : 'good'}
           style={{ visibility: step.kind === 'start' ? 'hidden' : 'visible' }}
         >
-          {t('picture.skew', limit)}
+          {isSlide ? t('picture.shortSkew', { ...limit, sign: limit.skew > limit.max ? '>' : '≤' }) : t('picture.skew', limit)}
         </Chip>
       )}
     </>

@@ -7,6 +7,7 @@ import { blockName, blocksOf } from '#app/scenes/scheduling/blocks.ts';
 import { neighboursAnchor } from '#app/scenes/scheduling/rule-links.ts';
 import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { countedPods, lacksCountedPods, selectorOn } from '#app/scenes/scheduling/tags.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import type { Ghost } from './Columns.tsx';
 import { type PodDrawing, PodTiles } from './PodTiles.tsx';
@@ -39,17 +40,19 @@ function drawingsOf(scene: SceneNode, step: SceneStep | undefined, t: TFunction<
   });
 }
 
-/** Says that no pod here matches a rule, because that decides too. */
+/** Says that no pod here matches a rule, because that decides too. A slide says so only where it rules the node out. */
 function Absence({ scene: { node, rejection } }: { readonly scene: SceneNode }): React.ReactNode {
   const { t } = useTranslation('scheduling');
+  const isSlide = useViewRules((rules) => rules.isSlide);
+  const isReason = rejection?.collision?.code === 'affinity';
   const [selector, ...others] = Object.keys(node.counted);
-  if (selector === undefined || !lacksCountedPods(node)) return undefined;
+  if (selector === undefined || !lacksCountedPods(node) || (isSlide && !isReason)) return undefined;
 
   return (
     <Note
       className={styles['absent']}
       anchor={neighboursAnchor(node.name)}
-      tone={rejection?.collision?.code === 'affinity' ? 'bad' : undefined}
+      tone={isReason ? 'bad' : undefined}
     >
       {others.length === 0 ? t('picture.noPodWith', { selector }) : t('picture.noMatchingPod')}
     </Note>

@@ -1,0 +1,56 @@
+// Finds the cluster that a worksheet prints for a demo: the one before its first question.
+//
+// A later question gets no picture, because the cluster before it shows the answers to the earlier ones.
+import type { Explainer } from '#app/explainers/explainer.ts';
+import { recordDemo } from '#app/explainers/recorder.ts';
+import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
+import { chaptersOf, viewMarkOf } from '#app/scenes/story/chapters.ts';
+import type { ClusterDriver } from '#app/state/driver.ts';
+import { CLUSTER_LAYERS, type ClusterLayer } from '#protocol/cluster-layers.ts';
+import type { ClusterAnswer } from '#protocol/cluster.ts';
+import type { ChapterScene, SavedSession } from '#protocol/index.ts';
+
+export interface ClusterBefore {
+  readonly model: Model;
+  readonly answer: ClusterAnswer;
+  readonly layers: readonly ClusterLayer[];
+}
+
+/** Paper has only the Cluster picture. These layers tell what the other views would. */
+const LAYERS_OF_VIEW: Partial<Record<string, readonly ClusterLayer[]>> = { scheduling: ['requests', 'labels'], apps: ['labels'] };
+
+/** An opened pod asks the page's own cluster for its parts, so a pod stays closed. */
+const OPENING_LAYERS: readonly ClusterLayer[] = ['inside', 'processes', 'process-ids'];
+
+function layersOf({ view = '', layers = [] }: ChapterScene): readonly ClusterLayer[] {
+  const wanted = [...layers, ...(LAYERS_OF_VIEW[view] ?? [])];
+  return CLUSTER_LAYERS.filter((layer) => wanted.includes(layer) && !OPENING_LAYERS.includes(layer));
+}
+
+/** Returns undefined if the clicker meets no question. */
+export async function beforeFirstQuestion(session: SavedSession, cluster: ClusterDriver): Promise<ClusterBefore | undefined> {
+  const chapters = chaptersOf(session.inputs, session.demo?.marks);
+  const index = chapters.findIndex(({ mark }) => mark.question && !mark.deeper);
+  const chapter = chapters[index];
+  if (!chapter) return undefined;
+
+  const updates = [await cluster.open(session.config, session), await cluster.update({ type: 'seek', to: chapter.start })];
+  // In the middle of an action, the exact state may be ahead of the step that the class has seen last.
+  if (chapter.mark.offset) updates.push(await cluster.update({ type: 'story', move: 'snap', playing: false }));
+
+  const layers = layersOf(viewMarkOf(chapters, index) ?? {});
+  const answer = await cluster.query<'cluster'>({ type: 'cluster', showSystem: false, layers });
+  return {
+    model: updates.reduce((model, update) => applyUpdate(model, update), EMPTY_MODEL),
+    answer: { ...answer, cause: undefined, request: undefined },
+    layers,
+  };
+}
+
+/** Records an explainer only as far as it is needed. */
+export async function beforeFirstPoll(explainer: Explainer, cluster: ClusterDriver): Promise<ClusterBefore | undefined> {
+  const index = explainer.stops.findIndex(({ poll, text, isDeeper }) => poll && text && !isDeeper);
+  if (index < 0) return undefined;
+
+  return beforeFirstQuestion(await recordDemo({ ...explainer, stops: explainer.stops.slice(0, index + 1) }, cluster), cluster);
+}

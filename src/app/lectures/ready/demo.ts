@@ -1,0 +1,69 @@
+// Cuts an explainer down to the demo that a ready lecture shows of it.
+import { type Explainer, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
+import { inEachLanguage } from '#app/i18n/in-each-language.ts';
+import type { Goal } from '#app/lessons/goals/goal.ts';
+import { type ChapterScene, type UserInput, isQuiet } from '#protocol/index.ts';
+import { READY_LECTURES, type ReadyLectureId } from '../lecture.ts';
+import { type ClassSeat, SELECTIONS, type Selection } from './steps.ts';
+import { partTexts } from './text.ts';
+
+const TAKE_SEAT: UserInput = { type: 'seat', action: { type: 'take', parts: ['controller'] } };
+const LEAVE_SEAT: UserInput = { type: 'seat', action: { type: 'leave' } };
+
+const PLAIN_CLUSTER: ChapterScene = { view: 'cluster', without: ['lanes'], cause: { kind: 'none' }, plays: [] };
+
+/** A caption is shown only where its step has a goal. */
+const HAS_NODES: Goal = { objects: { kind: 'nodes', count: { min: 1 } } };
+
+const changesCluster = ({ branches: [{ inputs }] }: Stop): boolean => inputs.some((input) => !isQuiet(input));
+
+/** Splits a stop in two. Its actions happen while the class has the seat, and its result comes once the seat is left. */
+function withSeat({ text, note, branches: [branch] }: Stop, { name, says, returnName }: ClassSeat): readonly Stop[] {
+  // The picture shares the slide with the seat's panel.
+  const scene = { ...PLAIN_CLUSTER, without: ['lanes', 'names', 'addresses'] };
+  const seated = { ...branch, inputs: [TAKE_SEAT, ...branch.inputs], since: 2, scene, subject: [], says, goal: HAS_NODES };
+  return [
+    { name, text: says, keywords: [], branches: [seated] },
+    { name: returnName, text, note, keywords: [], branches: [{ ...branch, inputs: [LEAVE_SEAT], since: undefined }] },
+  ];
+}
+
+/**
+ * Keeps the chosen stops, and puts the others behind “Go deeper”. The clicker runs those on its way, so one that would change the cluster
+ * unseen is left out, and with it the stops after the last chosen one, which may build on it.
+ */
+function chosenStops(explainer: Explainer, { steps, unasked = [], seat }: Selection): readonly Stop[] {
+  const paragraphs = paragraphsOf(explainer);
+  const indexOf = (step: number): number => paragraphs[step - 1]?.index ?? -1;
+  const chosen = steps.map(indexOf);
+  const last = Math.max(...chosen);
+
+  const isLeftOut = (stop: Stop, index: number): boolean => index < last && !chosen.includes(index) && changesCluster(stop);
+  const stops = explainer.stops.some(isLeftOut) ? explainer.stops.slice(0, last + 1) : explainer.stops;
+
+  return stops.flatMap((stop, index) => {
+    if (isLeftOut(stop, index)) return [];
+    if (seat && index === indexOf(seat.step)) return withSeat(stop, seat);
+    return { ...stop, isDeeper: !chosen.includes(index), poll: unasked.map(indexOf).includes(index) ? undefined : stop.poll };
+  });
+}
+
+/** Returns the stop that shows the site in its new cluster, before anything happens to it. */
+function openingStop(id: ReadyLectureId, index: number, scene: ChapterScene): Stop | undefined {
+  const openings = inEachLanguage((language) => partTexts(id, language)[index]?.opening);
+  if (!openings.en) return undefined;
+
+  const name = inEachLanguage((language) => openings[language]?.name ?? '');
+  const says = inEachLanguage((language) => openings[language]?.says ?? '');
+  return { name, text: says, keywords: [], branches: [{ inputs: [], scene, subject: [], says, goal: HAS_NODES }] };
+}
+
+/** @param index the place of the explainer in the lecture */
+export function lectureDemo(id: ReadyLectureId, index: number, explainer: Explainer): Explainer {
+  const selections: Readonly<Partial<Record<string, Selection>>> = SELECTIONS[id];
+  const selection = selections[explainer.id];
+  if (!selection || READY_LECTURES[id][index] !== explainer.id) throw new Error(`${explainer.id} is not part ${index + 1} of ${id}`);
+
+  const opening = openingStop(id, index, { ...PLAIN_CLUSTER, ...selection.opening });
+  return { ...explainer, stops: [...(opening ? [opening] : []), ...chosenStops(explainer, selection)] };
+}

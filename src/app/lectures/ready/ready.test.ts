@@ -1,0 +1,63 @@
+import { describe, expect, test } from 'vitest';
+import { paragraphsOf } from '#app/explainers/explainer.ts';
+import { LANGUAGES } from '#app/i18n/index.ts';
+import { readExplainer } from '../../../../tools/explainer-files.ts';
+import { READY_LECTURES, READY_LECTURE_IDS, READY_MINUTES, minutesOfDemo, presentedStops } from '../lecture.ts';
+import { lectureDemo } from './demo.ts';
+import { SELECTIONS } from './steps.ts';
+import { partTexts } from './text.ts';
+
+const LINE_LENGTH_MAX = { en: 60, 'zh-CN': 42 };
+
+const linesOf = (slide: string) => slide.split('\n').filter((line) => line !== '' && !/^(#|<!--)/.test(line));
+const demosOf = (id: keyof typeof READY_LECTURES) => READY_LECTURES[id].map((demo, index) => lectureDemo(id, index, readExplainer(demo)));
+
+describe.each(READY_LECTURE_IDS)('the lecture %s', (id) => {
+  test.each(LANGUAGES)('opens with a question, leads into each demo, and sums it up in three short lines in %s', (language) => {
+    const parts = partTexts(id, language);
+
+    expect(parts.map(({ demoId }) => demoId)).toEqual(READY_LECTURES[id]);
+    expect(parts[0]?.before[0]).toMatch(/^# .+\n\n> .+[?？]/);
+    expect(parts.at(-1)?.after.at(-1)).toMatch(/^## .+[?？]\n/);
+
+    for (const { before, after } of parts) {
+      expect(before.at(-1)).toMatch(/^# /);
+      expect(after).not.toEqual([]);
+    }
+    for (const lines of parts.flatMap(({ after }) => after.map(linesOf))) {
+      expect(lines.length).toBeLessThanOrEqual(3);
+      expect(lines.filter((line) => line.replaceAll(/^- |[*`]/g, '').length > LINE_LENGTH_MAX[language])).toEqual([]);
+    }
+  });
+
+  test('has the same slides and opening screens in each language', () => {
+    const [first, ...others] = LANGUAGES.map((language) =>
+      partTexts(id, language).map(({ before, after, opening }) => [before.length, after.length, opening !== undefined]),
+    );
+    for (const other of others) expect(other).toEqual(first);
+  });
+
+  test('names only steps that its explainers have', () => {
+    const tooShort = Object.entries(SELECTIONS[id]).filter(([demo, { steps }]) => Math.max(...steps) > paragraphsOf(readExplainer(demo)).length);
+    expect(tooShort).toEqual([]);
+  });
+
+  test('takes about 45 minutes', () => {
+    const parts = partTexts(id, 'en');
+    const minutes = demosOf(id).map((demo, index) => minutesOfDemo(demo, parts[index]!.before.length + parts[index]!.after.length));
+    expect(Math.abs(minutes.reduce((sum, each) => sum + each) - READY_MINUTES)).toBeLessThanOrEqual(5);
+  });
+});
+
+test('a step that would change the cluster unseen is left out', () => {
+  const whole = readExplainer('pending');
+  const shown = lectureDemo('scheduling', READY_LECTURES.scheduling.indexOf('pending'), whole);
+
+  expect(JSON.stringify(whole.stops)).toContain('--overwrite');
+  expect(JSON.stringify(shown.stops)).not.toContain('--overwrite');
+});
+
+test('no step is shown in two lectures', () => {
+  const steps = READY_LECTURE_IDS.flatMap(demosOf).flatMap((demo) => presentedStops(demo).map(({ name }) => `${demo.id} ${name.en}`));
+  expect(new Set(steps).size).toBe(steps.length);
+});

@@ -1,0 +1,24 @@
+// Turns the entries of a lecture into what is shown of them.
+import type { Explainer } from '#app/explainers/explainer.ts';
+import { loadExplainer } from '#app/explainers/load.ts';
+import type { Lecture } from '#app/lectures/lecture.ts';
+import { lectureDemo } from '#app/lectures/ready/demo.ts';
+import { partTexts } from '#app/lectures/ready/text.ts';
+import type { SlidePlace } from '#app/lectures/state.ts';
+import { slidesIn } from '#app/sheets/slides/markdown.ts';
+import { usePreferences } from '../../../kit/preferences.ts';
+
+export type LectureSlide = ReturnType<typeof slidesIn>[number];
+
+/** Returns a ready lecture's slides on one side of an entry, in the page's language. Other lectures have none. */
+export function slidesOf({ readyId }: Lecture, index: number, side: SlidePlace['side']): readonly LectureSlide[] {
+  const part = readyId && partTexts(readyId, usePreferences.getState().language)[index];
+  return part ? part[side].flatMap((markdown) => slidesIn(markdown)) : [];
+}
+
+/** The entry must not be a teacher's own. Without words, the site keeps those of the explainer. */
+export async function loadEntryExplainer({ readyId, entries }: Lecture, index: number, words: string): Promise<Explainer> {
+  const standard = await loadExplainer(entries[index]?.id ?? '');
+  const explainer = words.trim() === '' ? standard : (await import('#app/explainers/site-words.ts')).withWords(standard, words);
+  return readyId ? lectureDemo(readyId, index, explainer) : explainer;
+}
