@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { showFile } from '#app/ui/actions/files/files.ts';
 import { useSiteEntry } from '#app/ui/actions/site-entry.ts';
-import linkStyles from '#app/ui/kit/ExplainerLink.module.css';
+import linkStyles from '../../../kit/ExplainerLink.module.css';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 import styles from './Lessons.module.css';
 
