@@ -157,10 +157,20 @@ export interface LoadServer {
   readonly others: Readonly<Record<LoadKind, number>>;
 }
 
+/** A message between an API server and a component of a node. */
+export interface NodeMessage {
+  readonly kind: LoadKind;
+  readonly server: string;
+  readonly node: string;
+  readonly atUs: number;
+}
+
 /** The API servers' messages in a window that ends at the playhead. */
 export interface ApiLoadAnswer {
   readonly type: 'apiLoad';
+  readonly nowUs: number;
   readonly windowSeconds: number;
+  readonly messages: readonly NodeMessage[];
   readonly clients: readonly LoadClient[];
   /** The API servers that are running. */
   readonly servers: readonly LoadServer[];

@@ -18,6 +18,9 @@ export interface LogCollector extends Readonly<
 export interface NodeLogFile extends LogFile {
   readonly path: string;
   readonly lastLine: string | undefined;
+  /** The last of its lines that Fluentd has read, and the last one that the store has. */
+  readonly collectedLine: string | undefined;
+  readonly storedLine: string | undefined;
 }
 
 export interface LoggingNode {

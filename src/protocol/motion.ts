@@ -2,14 +2,22 @@
 import type { AppTopicQuery, LabelsAnswer } from './app-topics.ts';
 import type { ClusterCause } from './cluster-cause.ts';
 import type { ClusterAnswer, ClusterQuery } from './cluster.ts';
+import type { DashboardMetricsAnswer, DashboardQuery } from './dashboard.ts';
+import type { ApiLoadAnswer } from './explorers.ts';
+import type { FederationAnswer } from './federation.ts';
+import type { LogPipelineAnswer, LoggingQuery } from './logging.ts';
 import type { Lanes } from './lanes.ts';
 import type { ImagesAnswer, ImagesQuery } from './node-internals.ts';
 import type { ComponentFacts, PictureChange } from './picture.ts';
 import type { StoryFrame } from './story.ts';
 
 /** The sections of other views than Cluster in which things travel. */
-export type SectionQuery = Extract<AppTopicQuery, { readonly type: 'appLabels' }> | ImagesQuery;
-export type SectionAnswer = LabelsAnswer | ImagesAnswer;
+export type SectionQuery =
+  | Extract<AppTopicQuery | LoggingQuery | DashboardQuery, { readonly type: 'appLabels' | 'logPipeline' | 'dashboardMetrics' }>
+  | ImagesQuery
+  | { readonly type: 'federation' }
+  | { readonly type: 'apiLoad' };
+export type SectionAnswer = LabelsAnswer | ImagesAnswer | LogPipelineAnswer | DashboardMetricsAnswer | FederationAnswer | ApiLoadAnswer;
 
 export interface MotionQuery {
   readonly type: 'motion';

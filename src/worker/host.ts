@@ -216,8 +216,8 @@ export class WorldHost {
       return { facts, change: this.changeFor(picture, told) };
     };
 
-    // A federation's story spans several clusters, of which a picture has one.
-    const steps = this.federation ? [] : this.story.stepsOf(query.range);
+    // A federation's story spans several clusters, and only its overview shows them all.
+    const steps = this.federation && query.section?.type !== 'federation' ? [] : this.story.stepsOf(query.range);
     const printedBy: MotionSource['printedBy'] = (inputIndex) => this.outputOf(inputIndex)?.stdout;
     const answerFor: MotionSource['answerFor'] = (section, picture, told) =>
       queries.get().answer(session, picture, section, told) as ReturnType<MotionSource['answerFor']>;

@@ -9,6 +9,7 @@ import { snapshotsOf } from '#app/scenes/motion/snapshots.ts';
 import { beatMotion, storyMotion } from '#app/scenes/motion/story-cues.ts';
 import { imageNodes } from '#app/scenes/node/image-nodes.ts';
 import { clearClock, currentFrame, runClock, setClock, useClock } from './clock.ts';
+import { useSelection } from './selection.ts';
 import { useViews } from './views.ts';
 import { type WorldState, useWorld, worker } from './world.ts';
 
@@ -21,7 +22,16 @@ export function provideClusterQuery(read: typeof clusterQuery): void {
 
 /** Returns the query of the open section, if things travel in it. */
 function sectionQuery(): SectionQuery | undefined {
-  const { main, appPicture, nodeSection, showSystem } = useViews.getState();
+  const { main, appPicture, nodeSection, section, showSystem } = useViews.getState();
+  const { federation } = useWorld.getState().model.facts;
+  const { selection } = useSelection.getState();
+  if (federation) return federation.entered === undefined ? { type: 'federation' } : undefined;
+  if (selection?.type === 'explorer' && selection.panel === 'load') return { type: 'apiLoad' };
+  if (main === 'dashboard' && section === 'logs') return { type: 'logPipeline', showSystem };
+  if (main === 'dashboard' && section === 'monitoring') {
+    const subject = selection?.type === 'object' ? selection.key.replace('pods/', '') : '';
+    return { type: 'dashboardMetrics', viewAs: '', namespace: 'default', resource: 'pods', subject };
+  }
   if (main === 'apps' && appPicture === 'labels') return { type: 'appLabels', showSystem };
   return main === 'node' && nodeSection === 'images'
     ? { type: 'images', name: '', nodes: imageNodes(useWorld.getState().model.nodes.keys()) }
@@ -32,19 +42,23 @@ const inOpenView = (pacing: Pacing): Pacing => ({ ...pacing, view: useViews.getS
 
 /** Asks the worker for a motion of the open view. Resolves with undefined if there is none, or if the history has changed meanwhile. */
 export async function fetchMotion(range: MotionQuery['range'], pacing: Pacing): Promise<Motion | undefined> {
-  const cluster = clusterQuery();
+  const section = sectionQuery();
+  const cluster = section ? undefined : clusterQuery();
   const { inputs } = useWorld.getState().model;
 
   // Ignore an error. The story then plays step by step, and the next command reports a dead worker.
-  const [answer, cues] = await Promise.all([
-    worker().query({ type: 'motion', range, cluster, section: sectionQuery() }),
+  const [answer, cues, sections] = await Promise.all([
+    worker().query({ type: 'motion', range, cluster, section }),
     cluster && import('#app/scenes/motion/cluster-cues.ts'),
+    section && import('#app/scenes/motion/sections/timing.ts'),
   ]).catch(() => []);
   const { model } = useWorld.getState();
   if (!answer?.motion || model.inputs !== inputs) return undefined;
 
   const snapshots = snapshotsOf(answer.motion, model);
-  return cues ? cues.clusterMotion(snapshots, answer.motion.lanes, pacing) : storyMotion(snapshots, inOpenView(pacing));
+  return cues
+    ? cues.clusterMotion(snapshots, answer.motion.lanes, pacing)
+    : storyMotion(snapshots, { ...inOpenView(pacing), sectionTiming: sections?.sectionTiming });
 }
 
 /** What the motion of an episode was prepared for. */

@@ -236,6 +236,7 @@ function inputNeeds(input: UserInput): Needs {
 function queryNeeds(query: Query): Needs {
   const needs = BY_QUERY[query.type] ?? [queries];
   if (query.type === 'motion' && query.cluster) return [...needs, clusterMotion];
+  if (query.type === 'motion' && query.section) return [...needs, ...queryNeeds(query.section)];
   if (query.type === 'apiExchange') return [...needs, ...requestNeeds(query.http)];
   if (query.type === 'experiment' && query.experiment.kind === 'file' && query.received === 0)
     return [...needs, ...commandLineNeeds(query.experiment)];

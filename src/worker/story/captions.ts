@@ -277,6 +277,7 @@ export function exchangeCaption(kernel: Kernel, messages: readonly TraceEntry[])
   const agent = requests[0]?.userAgent.split('/')[0];
   const client = agent === 'dashboard' || agent === API_EXPLORER ? agent : 'kubectl';
   const makeCaption = (code: CaptionCode): Caption => ({ code, params: { resource: asked, client }, workloads: [] });
+  if (requests.at(-1)?.subresource === 'log') return { ...makeCaption('stream'), params: { resource: asked, client, log: name } };
   if (requests.some(({ subresource }) => /^(?:exec|attach|log|portforward|proxy)$/.test(subresource))) return makeCaption('stream');
   if (group === 'authorization.k8s.io') return { ...makeCaption('read'), params: { client, variant: 'review' } };
   if (requests.length > 0) return makeCaption('read');

@@ -84,7 +84,7 @@ stops:
     lines: |
       replicaSchedulingType: $KNOB(type)
       weight: $KNOB(weight)
-    play: [federationDivide, federationDuplicate, federationWork, federationApply]
+    play: [federationDivide, federationDuplicate, federationWork, federationApply, federationPodsReady]
     view: *overview
     subject: [federationBinding]
     says:

@@ -73,8 +73,8 @@ stops:
 
   - name: { en: API servers can be added, zh-CN: API 服务器可以增加 }
     text:
-      en: An API server keeps no data of its own, so several can work side by side. This cluster has three, of which we had stopped two. We start a second, and double the nodes. [The new nodes](#load-nodes) connect to the server with the fewest clients, so [the first one’s pile](#load-server) stays about as high as it was.
-      zh-CN: API 服务器自己不保存数据，所以可以几个同时工作。这个集群有三个，之前我们停掉了其中两个。现在启动第二个，再把节点增加一倍。[新节点](#load-nodes)会连到客户端最少的服务器上，所以[第一个服务器的消息](#load-server)基本没有变多。
+      en: An API server keeps no data of its own, so several can work side by side. This cluster has three, of which we had stopped two. We start a second, and double the nodes. [The new nodes](#load-nodes) connect to the server with the fewest clients, so [the first one’s pile](#load-server) stays about as high as it was. Joining takes many messages, but a minute later the two piles are even.
+      zh-CN: API 服务器自己不保存数据，所以可以几个同时工作。这个集群有三个，之前我们停掉了其中两个。现在启动第二个，再把节点增加一倍。[新节点](#load-nodes)会连到客户端最少的服务器上，所以[第一个服务器的消息](#load-server)基本没有变多。节点加入时消息很多，但一分钟后两堆就差不多高了。
     do:
       - fault: { type: componentStart, component: kube-apiserver/cp-2 }
       - fault: { type: nodeAdd, node: { name: node-5 } }

@@ -50,8 +50,6 @@ files:
             resources:
               requests: {cpu: 200m}
               limits: {cpu: 600m}
-setup:
-  - apply: shop.yaml
 
 thumbnail: 2
 stops:
@@ -61,6 +59,7 @@ stops:
       zh-CN: 一笔付款失败了，你想知道程序当时说了什么。程序只管往**标准输出**打印，容器运行时会把每一行写进[节点上的文件](#logs-file)。看，我们查看 [pay 这个 Pod](pods/default/pay) 的日志：[它所在节点](#logs-node-node-2)的代理程序 kubelet 读取该文件，返回了[这一行](#chapter-output)。
     keywords: [stdout, kubectl logs]
     do:
+      - apply: shop.yaml
       - &logs { run: kubectl logs pay }
     view: &pipeline { name: dashboard, section: logs }
     output: true
@@ -117,13 +116,14 @@ stops:
 
   - name: { en: Where metrics come from, zh-CN: 指标从哪里来 }
     text:
-      en: Logs say what happened, while **metrics** say how much is being used. [Each kubelet](#metrics-kubelet) measures its containers with cAdvisor, and [metrics-server](#metrics-server) collects the numbers every 15 seconds. Its predecessor, Heapster, was retired in Kubernetes 1.13. We install a dashboard and start a busy pod. [Its CPU use](#usage-chart-cpu) reaches its limit of 600m, or 0.6 cores.
-      zh-CN: 日志记录发生了什么，**指标**则反映用了多少资源。[每个 kubelet](#metrics-kubelet) 用 cAdvisor 测量容器，[metrics-server](#metrics-server) 每 15 秒汇总一次；它的前身 Heapster 已在 Kubernetes 1.13 退役。我们装上 Dashboard，再启动一个繁忙的 Pod，[它的 CPU 用量](#usage-chart-cpu)达到了限制值 600m，即 0.6 核。
+      en: Logs say what happened, while **metrics** say how much is being used. [Each kubelet](#metrics-kubelet) measures its containers with cAdvisor, and [metrics-server](#metrics-server) collects the numbers every 15 seconds. Its predecessor, Heapster, was retired in Kubernetes 1.13. We have installed a dashboard, and start a busy pod. [Its CPU use](#usage-chart-cpu) reaches its limit of 600m, or 0.6 cores.
+      zh-CN: 日志记录发生了什么，**指标**则反映用了多少资源。[每个 kubelet](#metrics-kubelet) 用 cAdvisor 测量容器，[metrics-server](#metrics-server) 每 15 秒汇总一次；它的前身 Heapster 已在 Kubernetes 1.13 退役。Dashboard 已经装好，我们启动一个繁忙的 Pod，[它的 CPU 用量](#usage-chart-cpu)达到了限制值 600m，即 0.6 核。
     keywords: [Heapster, cAdvisor, monitoring, 监控]
     do:
       - apply: dashboard.yaml
       - apply: busy.yaml
       - run: sleep 60
+    since: 2
     view: &monitoring { name: dashboard, section: monitoring, select: pods/default/busy }
     subject: [kubeletMetrics, metricsServer]
     says:

@@ -20,6 +20,7 @@ export default {
     fluentd: { title: 'Fluentd sends', detail: 'DaemonSet: one per node' },
     elasticsearch: { title: 'Elasticsearch', detail: 'StatefulSet with a volume' },
   },
+  reader: 'asks a kubelet for one file',
   deletePod: 'Delete pod {{pod}}',
   emptyFile: '(empty)',
   noPods: 'None of your pods runs here.',

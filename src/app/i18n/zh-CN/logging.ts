@@ -19,6 +19,7 @@ export default {
     fluentd: { title: 'Fluentd 转发', detail: 'DaemonSet：每节点一个' },
     elasticsearch: { title: 'Elasticsearch', detail: '带卷的 StatefulSet' },
   },
+  reader: '请 kubelet 读取一个文件',
   deletePod: '删除 Pod {{pod}}',
   emptyFile: '（空）',
   noPods: '这里没有你的 Pod。',

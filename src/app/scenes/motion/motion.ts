@@ -17,7 +17,7 @@ import type { Model } from '../model.ts';
 export interface Snapshot {
   readonly model: Model;
   readonly cluster?: ClusterAnswer | undefined;
-  /** Set in a motion of the views Labels and Images. */
+  /** Set in a motion of a section in which things travel, such as Labels or Logs. */
   readonly section?: SectionAnswer | undefined;
 }
 

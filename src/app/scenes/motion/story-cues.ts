@@ -1,10 +1,10 @@
 // The motion of any view but Cluster: one cue for each story step, in which its messages travel wave by wave.
 import { instanceOf } from '#lib/kubernetes/actor-id.ts';
 import type { StoryFrame, StoryStep, ViewId } from '#protocol/index.ts';
+import type { SectionAnswer } from '#protocol/motion.ts';
 import { TURN_MS, turnsUpTo } from '../flow/turns.ts';
-import { type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
+import { type CueLengths, type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
 import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
-import { sectionChangeMs } from './section-changes.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** The travel of one wave of messages, and that of an object through the API server's stages. */
@@ -52,7 +52,16 @@ function holdMsOf(frame: StoryFrame, view: ViewId): number {
   return view === 'flow' ? HOLD_MS.usual : isSeenIn(view, frame) ? HOLD_MS.withoutTravel : HOLD_MS.unseen;
 }
 
-function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing: Pacing, isPassed: boolean): DraftStep {
+/** Returns the time that an open section needs for a step. If it has `lengths`, they replace those of the step's messages. */
+export type SectionTiming = (
+  before: SectionAnswer | undefined,
+  after: SectionAnswer | undefined,
+  frame: StoryFrame,
+) => { readonly lengths: CueLengths | undefined; readonly leastMs: number };
+
+type StoryPacing = Pacing & { readonly sectionTiming?: SectionTiming | undefined };
+
+function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing: StoryPacing, isPassed: boolean): DraftStep {
   const { view = 'flow' } = pacing;
   const isDwelt = isDweltOn(frame, pacing) && !isPassed;
   const readingMs = isDwelt && !frame.result ? pacing.readingMs?.(frame) : undefined;
@@ -63,8 +72,11 @@ function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing:
     { sayMs: travelMs > 0 ? sayMsOf(frame.step) : 0, travelMs, holdMs },
     isPassed ? CLOSED_NODE_SHARE : isDwelt ? 1 : PASSING_SHARE,
   );
-  const cue = { event: { type: 'story' } as const, before, after, ...lengths, reportShare: reportShareOf(frame.step) };
-  return lastingAtLeast({ frame, cues: [cue] }, Math.max(readingMs ?? 0, sectionChangeMs(before.section, after.section)));
+
+  const section = pacing.sectionTiming?.(before.section, after.section, frame);
+  const timing = section?.lengths ?? { ...lengths, reportShare: reportShareOf(frame.step) };
+  const cue = { event: { type: 'story' } as const, before, after, ...timing };
+  return lastingAtLeast({ frame, cues: [cue] }, Math.max(readingMs ?? 0, section?.leastMs ?? 0));
 }
 
 /** An explainer's stop is one press. It opens a node only if it ends there, or names a step that happens there. */
@@ -73,7 +85,7 @@ function keepsNodesClosed(frames: readonly StoryFrame[], { subject, dwellsOn = [
   return subject !== undefined && !isAboutNode && !frames.at(-1)?.step.opensNode;
 }
 
-export function storyMotion({ start, steps }: Snapshots, pacing: Pacing): Motion {
+export function storyMotion({ start, steps }: Snapshots, pacing: StoryPacing): Motion {
   const frames = steps.map(({ frame }) => frame);
   const ends = steps.map(({ reached }) => reached.at(-1)?.snapshot ?? start);
   const isClosed = pacing.view === 'flow' && keepsNodesClosed(frames, pacing);

@@ -106,7 +106,7 @@ export interface Link extends EdgeLook {
 }
 
 /** Returns the boxes of the anchors inside an element, in that element's own px. */
-function measureAnchors(layer: Element, parent: HTMLElement, wanted: ReadonlySet<string>): Readonly<Record<string, Box>> {
+export function measureAnchors(layer: Element, parent: HTMLElement, wanted: ReadonlySet<string>): Readonly<Record<string, Box>> {
   const origin = layer.getBoundingClientRect();
   const scale = origin.width / layer.clientWidth || 1;
   const px = (length: number): number => Math.round((2 * length) / scale) / 2;

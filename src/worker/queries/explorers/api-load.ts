@@ -18,6 +18,7 @@ interface LoadMessage {
   /** The client's node, or '' for the control plane, add-ons and users. */
   readonly node: string;
   readonly second: number;
+  readonly atUs: number;
 }
 
 /** Visits the messages that were delivered after a time, the latest first. */
@@ -69,7 +70,7 @@ export function apiLoadAnswer(kernel: Kernel): ApiLoadAnswer {
     if (kindOf(server) !== API_SERVER) continue;
 
     const node = !isOnMachine(client) && messagesByNode.has(instanceOf(client)) ? instanceOf(client) : '';
-    messagesByNode.get(node)?.push({ kind, server, node, second: Math.ceil((deliverUs - fromUs) / SECOND_US) });
+    messagesByNode.get(node)?.push({ kind, server, node, atUs: deliverUs, second: Math.ceil((deliverUs - fromUs) / SECOND_US) });
   }
 
   const isServing = (id: string): boolean => kernel.isRunning(id) && (kernel.stateOf(id) as Server).phase !== 'stopped';
@@ -82,6 +83,8 @@ export function apiLoadAnswer(kernel: Kernel): ApiLoadAnswer {
     });
   return {
     type: 'apiLoad',
+    nowUs: kernel.nowUs,
+    messages: messages.filter(({ node }) => node !== ''),
     windowSeconds: WINDOW_US / SECOND_US,
     clients: nodes.map((node) => clientOf(node, messagesByNode.get(node) ?? [])),
     servers,

@@ -2,7 +2,7 @@
 import { instanceOf, kindOf } from '#lib/kubernetes/actor-id.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { LogCollector, LoggingAnswer, LoggingNode, LoggingQuery, LogPipelineAnswer, LogSearchAnswer } from '#protocol/index.ts';
-import { countLines } from '#sim/addons/logging/batches.ts';
+import { type LogBatch, countLines } from '#sim/addons/logging/batches.ts';
 import type { ElasticsearchState } from '#sim/addons/logging/elasticsearch.ts';
 import type { FluentdState } from '#sim/addons/logging/fluentd.ts';
 import { deletedLines, storedLines } from '#sim/addons/logging/log-index.ts';
@@ -53,7 +53,16 @@ function currentFiles(runtime: RuntimeState, showSystem: boolean): readonly LogF
   return [...new Map(files.map((file) => [`${file.podUid}/${file.container}`, file])).values()];
 }
 
+function lastLineIn(batches: readonly LogBatch[], { containerId }: LogFile): string | undefined {
+  const batch = batches.findLast(({ source, lines }) => source.containerId === containerId && lines.length > 0);
+  return batch?.lines.at(-1)?.[3].slice(0, LINE_SHOWN);
+}
+
 function pipelineAnswer(kernel: Kernel, showSystem: boolean): LogPipelineAnswer {
+  const store = findStore(kernel);
+  const stored = store?.index.segments.flatMap(({ batches }) => batches) ?? [];
+  const buffered = actorsOf(kernel, 'fluentd').flatMap((id) => (kernel.stateOf(id) as FluentdState | undefined)?.buffer ?? []);
+
   const collectors = collectorsByNode(kernel);
   const all = actorsOf(kernel, 'container-runtime').flatMap((id) => {
     const runtime = kernel.stateOf(id) as RuntimeState | undefined;
@@ -70,11 +79,12 @@ function pipelineAnswer(kernel: Kernel, showSystem: boolean): LogPipelineAnswer 
           ...file,
           path: `/var/log/containers/${logLinkName(file)}`,
           lastLine: peekLogFile(runtime, file.containerId, unixUsOf(kernel)).at(-1)?.[3].slice(0, LINE_SHOWN),
+          collectedLine: lastLineIn(buffered, file) ?? lastLineIn(stored, file),
+          storedLine: lastLineIn(stored, file),
         }));
       return { name, isOn: runtime.on, files: shown, moreFiles: files.length - shown.length, collector: collectors.get(name) };
     });
   const sum = (count: (collector: LogCollector) => number): number => [...collectors.values()].reduce((all, each) => all + count(each), 0);
-  const store = findStore(kernel);
   return {
     type: 'logPipeline',
     nodes,

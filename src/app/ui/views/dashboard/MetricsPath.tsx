@@ -9,6 +9,8 @@ import { Button } from '../../kit/Button.tsx';
 import { runKubectl } from '../../actions/objects.ts';
 import { Note, ObjectCard } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
+import { Transfers } from '../../diagram/Transfers.tsx';
+import type { LegUnderWay } from '../../diagram/useSectionLeg.ts';
 import { usePortrait } from '../../kit/portrait.ts';
 import { ComponentIcon, KindIcon } from '../../diagram/icons.tsx';
 import styles from './Monitoring.module.css';
@@ -17,6 +19,7 @@ interface MetricsPathProps {
   readonly path: Path;
   /** The arguments of the `kubectl top` command that matches the table. */
   readonly top: readonly string[];
+  readonly leg: LegUnderWay | undefined;
 }
 
 function link(from: string, to: string, works: boolean, label?: string): Link {
@@ -26,6 +29,7 @@ function link(from: string, to: string, works: boolean, label?: string): Link {
 export function MetricsPath({
   path: { isInstalled, isServed, kubelets, scrapedUs, autoscalers },
   top,
+  leg,
 }: MetricsPathProps): React.JSX.Element {
   const { t } = useTranslation(['dashboard', 'stage']);
   const canAct = useViewRules((rules) => rules.canAct);
@@ -87,6 +91,7 @@ export function MetricsPath({
         <ObjectCard size="line" anchor="charts" name="Dashboard" aside={t('path.charts')} />
       </div>
       <Edges links={links} />
+      {leg && <Transfers leg={leg} />}
     </figure>
   );
 }

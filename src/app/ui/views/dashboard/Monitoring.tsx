@@ -9,6 +9,7 @@ import { useAnswer } from '../../actions/useAnswer.ts';
 import { Button } from '../../kit/Button.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { Gauge } from '../../diagram/Gauge.tsx';
+import { useSectionLeg } from '../../diagram/useSectionLeg.ts';
 import { Segments } from '../../diagram/ViewHeader.tsx';
 import { skipMinute } from './actions.ts';
 import { Connection } from './Connection.tsx';
@@ -109,15 +110,20 @@ function Monitor(): React.JSX.Element | undefined {
   const resource = (chosen?.selected === selected ? chosen.resource : followed) ?? chosen?.resource ?? 'nodes';
   const second = useWorld(({ model }) => Math.floor(model.nowUs / 1e6));
   const subjectKey = followed === resource ? selected.slice(resource.length + 1) : '';
-  const answer = useAnswer({ type: 'dashboardMetrics', viewAs, namespace, resource, subject: subjectKey }, true, second);
+  const asked = useAnswer({ type: 'dashboardMetrics', viewAs, namespace, resource, subject: subjectKey }, true, second);
+  const played = useSectionLeg('dashboardMetrics');
+  // A motion has answers only for the administrator, and for the pods of the default namespace.
+  const isPlayed = resource === 'pods' && viewAs === '' && namespace === 'default' && played.answer !== undefined;
+  const answer = isPlayed ? played.answer : asked;
   if (!answer) return undefined;
+
   const { path, subject, history, rows, code } = answer;
   const error = path.isInstalled || code !== 404 ? answer.error : t('noMetricsServer');
   const scope = resource === 'nodes' || namespace === 'default' ? [] : namespace === '' ? ['-A'] : ['-n', namespace];
   const top = ['top', resource, ...scope, ...(viewAs === '' ? [] : [`--as=system:serviceaccount:${viewAs}`])];
   return (
     <div className={styles['monitoring']} data-stacked={isPortrait || undefined}>
-      <MetricsPath path={path} top={top} />
+      <MetricsPath path={path} top={top} leg={played.leg} />
       {subject && error === undefined && (
         <div className={styles['charts']}>
           {MEASURES.map((measure) => (

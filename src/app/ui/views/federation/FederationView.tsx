@@ -1,24 +1,20 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FederationAnswer, MemberCard, PropagationPath } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
+import { shownPath, workAnchor } from '#app/scenes/motion/sections/federation.ts';
+import { useShown } from '#app/state/shown.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
+import { Transfers } from '../../diagram/Transfers.tsx';
+import { useSectionLeg } from '../../diagram/useSectionLeg.ts';
 import styles from './Federation.module.css';
 import { Host } from './Host.tsx';
 import { Member } from './Member.tsx';
 import { Visitors } from './Visitors.tsx';
 
 const NO_FOCUS: readonly string[] = [];
-
-/** Follows the template that the current step is about, or else the chosen one. */
-function shownPath({ paths }: FederationAnswer, focus: readonly string[], chosen: string): PropagationPath | undefined {
-  const isInFocus = ({ template, binding, works }: PropagationPath): boolean =>
-    [template, binding, ...Object.values(works)].some((card) => card && focus.includes(card.key));
-  return paths.find(isInFocus) ?? paths.find(({ template }) => template.key === chosen) ?? paths[0];
-}
 
 function linksOf({ members, visitors }: FederationAnswer, path: PropagationPath | undefined, focus: readonly string[]): readonly Link[] {
   const into = (from: string, to: string, exists: unknown, key = ''): Link => ({
@@ -35,8 +31,13 @@ function linksOf({ members, visitors }: FederationAnswer, path: PropagationPath 
     const cut = { state: 'refused', end: 'cross' } as const;
     const isTarget = path?.binding?.targets.some((target) => target.name === name);
     return [
-      { ...into('binding', `work ${name}`, isTarget, path?.works[name]?.key), route: 'down', end: 'none', testId: `wire-binding-${name}` },
-      { ...into(`work ${name}`, name, path?.works[name], `apply/${name}`), ...(isCut && cut), testId: `wire-apply-${name}` },
+      {
+        ...into('binding', workAnchor(name), isTarget, path?.works[name]?.key),
+        route: 'down',
+        end: 'none',
+        testId: `wire-binding-${name}`,
+      },
+      { ...into(workAnchor(name), name, path?.works[name], `apply/${name}`), ...(isCut && cut), testId: `wire-apply-${name}` },
       {
         ...into('visitors', name, isServing),
         ...((isCut || isFailing) && cut),
@@ -56,8 +57,9 @@ function linksOf({ members, visitors }: FederationAnswer, path: PropagationPath 
 /** The overview of a federation: the host above its members, and the visitors below them. */
 export function FederationView(): React.JSX.Element {
   const { t } = useTranslation('federation');
-  const federation = useAnswer({ type: 'federation' });
-  const focus = useWorld((state) => state.story?.focus) ?? NO_FOCUS;
+  const asked = useAnswer({ type: 'federation' });
+  const { answer: federation = asked, leg } = useSectionLeg('federation');
+  const focus = useShown((state) => state.story?.focus) ?? NO_FOCUS;
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const [chosen, choose] = useState('');
   if (!federation) return <div />;
@@ -73,6 +75,7 @@ export function FederationView(): React.JSX.Element {
       </div>
       <Visitors entrance={entrance} visitors={visitors} />
       <Edges links={linksOf(federation, path, focus)} />
+      {leg && <Transfers leg={leg} />}
     </Canvas>
   );
 }

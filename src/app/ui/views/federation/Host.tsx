@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { HOST_CLUSTER } from '#lib/kubernetes/federation.ts';
 import { FAILOVER_MANIFEST, federationExample } from '#lib/catalog/federation.ts';
 import type { FederationAnswer, PolicyCard, PropagationPath, WorkCard } from '#protocol/index.ts';
+import { workAnchor } from '#app/scenes/motion/sections/federation.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { Chip, Note, ObjectCard, Zone } from '../../diagram/Card.tsx';
@@ -104,7 +105,7 @@ function Work({ member, work }: { readonly member: string; readonly work: WorkCa
   return (
     <ObjectCard
       size="line"
-      anchor={`work ${member}`}
+      anchor={workAnchor(member)}
       kind={work && 'Work'}
       name={work?.replicas !== undefined && t('replicas', { count: work.replicas })}
       aside={<Note tone={TROUBLES.includes(state) ? 'bad' : undefined}>{t(`work.${state}`)}</Note>}
@@ -148,7 +149,7 @@ function HostHeader({ federation: { paths, failoverPolicies }, path, onChoose }:
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   return (
     <div className={styles['line']}>
-      <h2>
+      <h2 data-anchor="host">
         {t('host')} <Note>{HOST_CLUSTER}</Note>
       </h2>
       {paths.length > 1 && (

@@ -8,6 +8,7 @@ import { useViews } from '#app/state/views.ts';
 import { pipelineStatus } from '#app/scenes/logs/status.ts';
 import { installAddon, openManifest, useAddonState } from '#app/ui/actions/addons.ts';
 import { useAnswer } from '#app/ui/actions/useAnswer.ts';
+import { useSectionLeg } from '#app/ui/diagram/useSectionLeg.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { runCommandLine, runKubectl } from '#app/ui/actions/objects.ts';
 import styles from './Logs.module.css';
@@ -30,7 +31,8 @@ export function LogsSection(): React.JSX.Element | null {
   const { t } = useTranslation('logging');
   const showSystem = useViews((state) => state.showSystem);
   const tick = useWorld(({ model }) => Math.floor(model.nowUs / REFRESH_US));
-  const pipeline = useAnswer({ type: 'logPipeline', showSystem }, true, tick);
+  const asked = useAnswer({ type: 'logPipeline', showSystem }, true, tick);
+  const { answer: pipeline = asked, leg } = useSectionLeg('logPipeline');
   const isInstalled = useAddonState(LOGGING) !== 'absent';
   if (!pipeline) return null;
   const status = pipelineStatus(pipeline, isInstalled);
@@ -62,7 +64,7 @@ export function LogsSection(): React.JSX.Element | null {
           )}
         </div>
       </div>
-      <Pipeline pipeline={pipeline} />
+      <Pipeline pipeline={pipeline} leg={leg} />
       {dropped > 0 && (
         <p className={styles['loss']} data-testid="logs-dropped">
           {t('droppedInAll', { count: dropped })}

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { LogCollector, LoggingNode, LogPipelineAnswer, NodeLogFile } from '#protocol/index.ts';
-import { useWorld } from '#app/state/store.ts';
+import { LOG_ANCHORS } from '#app/scenes/motion/sections/logs.ts';
+import { useShown } from '#app/state/shown.ts';
 import { Button, IconButton } from '#app/ui/kit/Button.tsx';
 import { commandLine, runKubectl } from '#app/ui/actions/objects.ts';
 import { Canvas } from '#app/ui/diagram/Canvas.tsx';
@@ -9,6 +10,9 @@ import { Edges, type Link } from '#app/ui/diagram/Edge.tsx';
 import { Gauge } from '#app/ui/diagram/Gauge.tsx';
 import { Machine } from '#app/ui/diagram/Machine.tsx';
 import { NamedPod } from '#app/ui/diagram/NamedPod.tsx';
+import { ComponentIcon } from '#app/ui/diagram/icons.tsx';
+import { Transfers } from '#app/ui/diagram/Transfers.tsx';
+import type { LegUnderWay } from '#app/ui/diagram/useSectionLeg.ts';
 import { useNodeState } from '#app/ui/diagram/useNodeState.ts';
 import { usePortrait } from '#app/ui/kit/portrait.ts';
 import styles from './Pipeline.module.css';
@@ -25,7 +29,7 @@ function Level({ label, value, max }: { readonly label: string; readonly value: 
 
 function FileRow({ file }: { readonly file: NodeLogFile }): React.JSX.Element {
   const { t } = useTranslation('logging');
-  const pod = useWorld(({ model }) => model.pods.get(`${file.namespace}/${file.pod}`));
+  const pod = useShown(({ model }) => model.pods.get(`${file.namespace}/${file.pod}`));
   const remove = ['delete', 'pod', file.pod, ...(file.namespace === 'default' ? [] : ['-n', file.namespace])];
   return (
     <li className={styles['row']} data-testid="logs-file" data-pod={file.pod}>
@@ -75,6 +79,11 @@ function Collector({ node, collector }: { readonly node: string; readonly collec
   );
 }
 
+/** Fluentd's first attempts fail as long as Elasticsearch is starting. An error that outlasts the story is shown. */
+function withoutEarlyError(node: LoggingNode): LoggingNode {
+  return node.collector?.phase === 'connecting' ? { ...node, collector: { ...node.collector, error: '' } } : node;
+}
+
 function NodeRow({ node: { name, isOn, files, moreFiles, collector } }: { readonly node: LoggingNode }): React.JSX.Element {
   const { t } = useTranslation('logging');
   const state = useNodeState(name);
@@ -99,25 +108,29 @@ function NodeRow({ node: { name, isOn, files, moreFiles, collector } }: { readon
   );
 }
 
-function linksOf({ name, files, collector }: LoggingNode, isStoreUp: boolean): readonly Link[] {
+function linksOf({ name, files, collector }: LoggingNode, isStoreUp: boolean, isPlaying: boolean): readonly Link[] {
   const isTailed = collector !== undefined && collector.phase !== 'connecting' && collector.isMounted;
   const isSending = isTailed && isStoreUp && !collector.error;
   const link = (from: string, to: string, isOn: boolean): Link => ({ from, to, end: 'arrow', state: isOn ? 'selected' : 'faint' });
   return [
     ...files.flatMap(({ containerId, path }) => [link(containerId, path, true), link(path, name, isTailed)]),
-    { ...link(name, 'store', isSending), isBusy: isSending, ...(collector?.error && { state: 'refused', end: 'cross' }) },
+    {
+      ...link(name, LOG_ANCHORS.store, isSending),
+      isBusy: isSending && !isPlaying,
+      ...(collector?.error && { state: 'refused', end: 'cross' }),
+    },
   ];
 }
 
 function Store({ store, replicas }: Pick<LogPipelineAnswer, 'store' | 'replicas'>): React.JSX.Element {
   const { t } = useTranslation('logging');
   if (!store && replicas === undefined)
-    return <ObjectCard size="line" anchor="store" name={t('noStore')} isAbsent className={styles['store']} />;
+    return <ObjectCard size="line" anchor={LOG_ANCHORS.store} name={t('noStore')} isAbsent className={styles['store']} />;
   const state = replicas === 0 ? (store ? 'stopping' : 'stopped') : store ? 'running' : 'unavailable';
   const scale = ['scale', 'statefulset', 'elasticsearch', '-n', 'logging', `--replicas=${replicas === 0 ? 1 : 0}`];
   return (
     <ObjectCard
-      anchor="store"
+      anchor={LOG_ANCHORS.store}
       name={t('stage.elasticsearch.title')}
       isAbsent={state !== 'running'}
       className={styles['store']}
@@ -138,12 +151,22 @@ function Store({ store, replicas }: Pick<LogPipelineAnswer, 'store' | 'replicas'
 
 const STAGES = ['pods', 'files', 'fluentd', 'elasticsearch'] as const;
 
-export function Pipeline({ pipeline }: { readonly pipeline: LogPipelineAnswer }): React.JSX.Element {
+interface PipelineProps {
+  readonly pipeline: LogPipelineAnswer;
+  readonly leg: LegUnderWay | undefined;
+}
+
+export function Pipeline({ pipeline, leg }: PipelineProps): React.JSX.Element {
   const { t } = useTranslation('logging');
-  const { nodes, moreNodes, store, replicas } = pipeline;
+  const { moreNodes, store, replicas } = pipeline;
+  const isPlaying = useShown(({ snapshot }) => snapshot !== undefined);
+  const isStarting = Boolean(replicas) && (!store || isPlaying);
+  const nodes = isStarting ? pipeline.nodes.map(withoutEarlyError) : pipeline.nodes;
   const isPortrait = usePortrait();
   // In portrait, the other nodes' edges to the store would cross the nodes below them.
-  const links = nodes.flatMap((node) => linksOf(node, store !== undefined).slice(0, isPortrait && node !== nodes.at(-1) ? -1 : undefined));
+  const links = nodes.flatMap((node) =>
+    linksOf(node, store !== undefined, isPlaying).slice(0, isPortrait && node !== nodes.at(-1) ? -1 : undefined),
+  );
   return (
     <Canvas label={t('pipeline')} className={styles['pipeline']} data-testid="logs-pipeline">
       <ol className={styles['stages']}>
@@ -162,7 +185,17 @@ export function Pipeline({ pipeline }: { readonly pipeline: LogPipelineAnswer })
         {moreNodes > 0 && <Note>{t('moreNodes', { count: moreNodes })}</Note>}
       </div>
       <Store store={store} replicas={replicas} />
+      <ObjectCard
+        size="line"
+        anchor={LOG_ANCHORS.kubectl}
+        name="kubectl logs"
+        icon={<ComponentIcon component="kubectl" />}
+        aside={t('reader')}
+        className={styles['reader']}
+        data-testid="logs-reader"
+      />
       <Edges links={links} />
+      {leg && <Transfers leg={leg} />}
     </Canvas>
   );
 }
