@@ -120,6 +120,11 @@ test('a remedy leaves its buttons and the nodes in sight, beside the terminal an
 
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.getByTestId('presenter').click();
+  await expect(async () => {
+    await page.keyboard.press('PageDown');
+    await expect(page.getByTestId('remedies-toggle')).toBeVisible({ timeout: 1_000 });
+  }).toPass();
+  await page.getByTestId('remedies-toggle').click();
   await expect(page.getByTestId('remedy')).toHaveCount(1);
   await expect(page.getByTestId('decision-node-node-1')).toBeInViewport({ ratio: 1 });
 });

@@ -20,7 +20,13 @@ export interface BoardRule {
 export type PodWait =
   | { readonly type: 'untried' | 'gated' | 'binding' }
   | { readonly type: 'nominated'; readonly node: string }
-  | { readonly type: 'rejected'; readonly plugins: readonly string[]; readonly resources: readonly string[] };
+  | {
+      readonly type: 'rejected';
+      readonly plugins: readonly string[];
+      readonly resources: readonly string[];
+      /** The nodes that the message counts under a filter before that of resources. Only the Cluster view's answer has them. */
+      readonly ruledOutEarlier?: readonly string[];
+    };
 
 export interface BoardPod extends PodSummary {
   /** The node that the scheduler has chosen, also before the binding is stored. Empty in the queue. */

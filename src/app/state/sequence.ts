@@ -9,6 +9,9 @@ export interface Sequence {
   readonly step: number;
   /** The step within the picture on screen, if the sequence has other pictures too. A link names this one. */
   readonly ownStep?: number;
+  readonly ownCount?: number;
+  /** The current step's heading on a slide, if its name says too little. */
+  readonly title?: string | undefined;
   readonly goTo: (step: number) => void;
   /** The sentence about the current step. */
   readonly caption: string;

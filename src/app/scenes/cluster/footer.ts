@@ -51,6 +51,13 @@ export function podShortOf(resource: Resource, { waiting }: ClusterScene): PodSu
   return undefined;
 }
 
+/** Whether the scheduler's message counts a node for another reason than its room. */
+export function isRuledOutEarlier(node: string, pod: PodSummary, { waiting }: ClusterScene): boolean {
+  const tile = waiting.find((each) => podsOf(each)[0] === pod);
+  const { queued } = (tile && detailsOf(tile)) ?? {};
+  return queued?.type === 'rejected' && queued.ruledOutEarlier?.includes(node) === true;
+}
+
 /** Lists the resources whose requests are drawn: those that a pod waits for, those whose use is drawn, or else those that any drawn pod requests. */
 export function drawnResources(scene: ClusterScene): readonly Resource[] {
   if (!scene.layers.has('requests')) return [];

@@ -15,7 +15,14 @@ export interface SceneNode {
   readonly node: AttemptNode;
   readonly verdict: 'pending' | 'rejected' | 'feasible' | 'chosen';
   readonly rejection?:
-    | { readonly plugin: string; readonly reason: string; readonly collision: FilterConflict | undefined; readonly hasNominated?: boolean }
+    | {
+        readonly plugin: string;
+        readonly reason: string;
+        readonly collision: FilterConflict | undefined;
+        /** The further resources that the node is short of. The scheduler's message counts it once for each. */
+        readonly otherShortages?: readonly FilterConflict[];
+        readonly hasNominated?: boolean;
+      }
     | undefined;
   /** The filters that the node has passed so far. */
   readonly passed?: readonly string[] | undefined;
@@ -61,12 +68,14 @@ export function sceneOf(attempt: Attempt, nodes: readonly AttemptNode[], done: r
   return nodes.map((node): SceneNode => {
     const row = rows.get(node.name);
     const first = row?.first ?? rejectedPod;
+    const [collision, ...others] = row?.why?.[first?.plugin ?? ''] ?? [];
     const rejection =
       first && applied.includes(first.plugin)
         ? {
             plugin: first.plugin,
             reason: first.reasons.join(', '),
-            collision: row?.why?.[first.plugin]?.[0],
+            collision,
+            ...(first.plugin === 'NodeResourcesFit' && others.length > 0 && { otherShortages: others }),
             ...(row?.nominated && { hasNominated: true }),
           }
         : undefined;

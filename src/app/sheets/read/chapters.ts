@@ -27,12 +27,20 @@ function linesBetween(source: Source, from: number, to = Infinity): Source {
   return source.slice(Math.max(0, from - first), Math.max(0, to - first));
 }
 
-/** Restores the title of `# <!-- fit --> Pods`, which the comment has cut off. */
-function withWholeTitle(part: ClassedDraft, source: Source): ClassedDraft {
-  if (!isHeading(part) || part.title !== '') return part;
+/** The comment in `# <!-- fit --> Pods` leaves an empty heading, and its title as the first line of the prose. This moves it back. */
+function withWholeTitles(parts: readonly ClassedDraft[], source: Source): readonly ClassedDraft[] {
+  const result = [...parts];
+  for (const [index, part] of parts.entries()) {
+    const next = parts[index + 1];
+    if (!isHeading(part) || part.title !== '' || next?.kind !== 'prose') continue;
 
-  const text = linesBetween(source, part.line, part.line + 1)[0]?.text ?? '';
-  return { ...part, title: plainWords(text.replace(/^\s*#+\s*(?:<!--.*?-->)?/, '')) };
+    const [title = '', ...rest] = next.markdown.split('\n');
+    if (!linesBetween(source, part.line, part.line + 1)[0]?.text.includes(title.trim())) continue;
+
+    result[index] = { ...part, title: plainWords(title) };
+    result[index + 1] = { ...next, markdown: rest.join('\n').trim() };
+  }
+  return result;
 }
 
 /** Gives one slide one heading, at its start. Its further headings become prose, unless they begin a section of the same rank. */
@@ -48,9 +56,9 @@ function asOneSlide(parts: readonly ClassedDraft[], deck: Deck): readonly Classe
 /** Makes one chapter of each slide that has no command, also if it has only a heading or a picture. */
 export function withWholeSlides(parts: readonly ClassedDraft[], { source, deck }: Document): readonly ClassedDraft[] {
   const slides: { readonly separator?: HeadingBlock; readonly parts: ClassedDraft[] }[] = [{ parts: [] }];
-  for (const part of parts) {
+  for (const part of withWholeTitles(parts, source)) {
     if (isSeparator(part)) slides.push({ separator: part, parts: [] });
-    else slides.at(-1)?.parts.push(withWholeTitle(part, source));
+    else slides.at(-1)?.parts.push(part);
   }
 
   const joined = slides.flatMap(({ separator, parts: own }, index) => {

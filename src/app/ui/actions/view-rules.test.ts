@@ -47,6 +47,10 @@ test('a presented demo is a slide, except in an embed or on a phone', () => {
 
   expect([isSlideIn({}), isSlideIn({ isEmbedded: true }), isSlideIn({ isTabbed: true })]).toEqual([true, false, false]);
   expect(viewRulesOf({ name: 'exploring' }, PRESENTED).isSlide).toBe(false);
+
+  const inScheduling = { ...PRESENTED, layout: { ...PRESENTED.layout, showsScheduling: true } };
+  expect(viewRulesOf({ name: 'exploring' }, inScheduling)).toMatchObject({ isSlide: true, isOwnSlide: true });
+  expect(viewRulesOf({ name: 'demo' }, inScheduling).isOwnSlide).toBe(false);
 });
 
 test('a troubleshooting task hides causes, and counts a fix as a hint until it is solved', () => {

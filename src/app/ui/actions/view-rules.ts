@@ -80,6 +80,8 @@ export interface ViewRules extends TaskRules, StopRules {
   readonly offersLessons: boolean;
   /** The page is a slide: a title, the picture and one caption, with the controls hidden. */
   readonly isSlide: boolean;
+  /** The slide shows the scheduling of the user's own cluster, and the clicker moves through that view's steps. */
+  readonly isOwnSlide: boolean;
   readonly showsPodPhase: boolean;
   /** `default` is named also where it is the only namespace. A lesson's student may not have met namespaces yet. */
   readonly namesDefaultNamespace: boolean;
@@ -102,6 +104,8 @@ export interface PageLayout {
   readonly isEmbedded: boolean;
   /** The page shows one panel at a time. */
   readonly isTabbed: boolean;
+  /** The Scheduling view's picture is open, and not its tables. */
+  readonly showsScheduling?: boolean;
 }
 
 /** The state that belongs to the mode, and the layout that combines with it. */
@@ -185,7 +189,8 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
   const isPresenting = layout.activity === 'presenting';
   const hasRoomForSlide = !layout.isTabbed && !layout.isEmbedded;
   const hasStops = (driver === 'demo' && !isOnOwnDetour(demo)) || mode.name === 'sheet';
-  const isSlide = hasStops && isPresenting && hasRoomForSlide;
+  const hasOwnSteps = mode.name === 'exploring' && layout.showsScheduling === true;
+  const isSlide = (hasStops || hasOwnSteps) && isPresenting && hasRoomForSlide;
   const isReadyDemo = base === 'demo' && demo.demo.readyId !== undefined && !isOnOwnDetour(demo);
 
   return {
@@ -202,6 +207,7 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
     offersExamples: base !== 'lesson' && base !== 'sheet',
     offersLessons: layout.activity === 'exploring' && !layout.isEmbedded,
     isSlide,
+    isOwnSlide: isSlide && hasOwnSteps,
     opensOnTiers: base === 'exploring' || base === 'marking' || base === 'sheet',
     isUnpanned: isSlide || base === 'reading' || (isPresenting && mode.name === 'trialPreview'),
     nodeDetails: nodeDetailsOf(lesson, demo),

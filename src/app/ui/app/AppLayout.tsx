@@ -91,8 +91,8 @@ function OverTheView(): React.ReactNode {
 
 function Footer(): React.ReactNode {
   const isPresenting = useActivity() === 'presenting';
-  const isSlide = useViewRules((rules) => rules.isSlide);
-  return useHasSheet() ? isPresenting && <SheetFooter /> : isSlide && <SlideFooter />;
+  const isDemoSlide = useViewRules(({ isSlide, isOwnSlide }) => isSlide && !isOwnSlide);
+  return useHasSheet() ? isPresenting && <SheetFooter /> : isDemoSlide && <SlideFooter />;
 }
 
 /** The tools and the view, once there is something of the address to show in them. */

@@ -222,7 +222,8 @@ export function TopBar(): React.JSX.Element {
   const isTabbed = useTabbed();
   // The title of a presented demo takes the left part of the bar.
   const [hasDemo, hasSheet] = [useHasDemo(), useHasSheet()];
-  const isBesideDemo = (hasDemo || hasSheet) && isPresenting && !isTabbed;
+  const isOwnSlide = useViewRules((rules) => rules.isOwnSlide);
+  const isBesideDemo = (hasDemo || hasSheet || isOwnSlide) && isPresenting && !isTabbed;
   const hasSteps = useLesson(isOnPath);
   const inMenu = useInMenu(isCompact, isBesideDemo, hasSteps);
   const [dialog, setDialog] = useState<DialogName>();

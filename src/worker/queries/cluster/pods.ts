@@ -4,8 +4,10 @@ import type { PodWait } from '#protocol/board.ts';
 import type { ClusterPodDetails } from '#protocol/cluster.ts';
 import type { ActionEffects } from '#protocol/lanes.ts';
 import { findCondition, isPodReady } from '#sim/api/conditions.ts';
-import type { NetworkPolicy, Pod } from '#sim/api/generated/types.ts';
+import type { NetworkPolicy, Node, Pod, Taint } from '#sim/api/generated/types.ts';
 import { keyOf } from '#sim/api/meta.ts';
+import { requiredNodeAffinityMatches } from '#sim/api/node-affinity.ts';
+import { tolerationOf } from '#sim/api/taints.ts';
 import { activeInstance } from '#sim/control-plane.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
 import { probeOf } from '#sim/node/kubelet/containers.ts';
@@ -22,8 +24,14 @@ import { podLevels } from './levels.ts';
 import type { Sources } from './sources.ts';
 import { hasRules, policyKeyOf } from './topics.ts';
 
+/** Whether a taint, a cordon or a label stops the scheduler before it looks at a node's room. */
+function isRuledOutBeforeResources(pod: Pod, node: Node): boolean {
+  const isUntolerated = (taint: Taint): boolean => taint.effect !== 'PreferNoSchedule' && !tolerationOf(pod.spec?.tolerations, taint);
+  return (node.spec?.taints ?? []).some(isUntolerated) || !requiredNodeAffinityMatches(pod, node);
+}
+
 /** The pod's stored status decides, so that a story does not show an attempt before it has told it. */
-function queuedOf(kernel: Kernel, pod: Pod): PodWait {
+function queuedOf({ kernel, cluster }: Sources, pod: Pod): PodWait {
   const { spec, status } = pod;
   if (spec?.schedulingGates?.length) return { type: 'gated' };
 
@@ -33,7 +41,11 @@ function queuedOf(kernel: Kernel, pod: Pod): PodWait {
   if (status?.nominatedNodeName) return { type: 'nominated', node: status.nominatedNodeName };
 
   const scheduler = kernel.stateOf(activeInstance(kernel, NAME)) as SchedulerState | undefined;
-  return rejectedWait(scheduler?.queue.find(keyOf(pod))?.item.unschedulablePlugins ?? [], condition.message);
+  const wait = rejectedWait(scheduler?.queue.find(keyOf(pod))?.item.unschedulablePlugins ?? [], condition.message);
+  if (wait.type !== 'rejected' || wait.resources.length === 0 || wait.plugins.length < 2) return wait;
+
+  const ruledOut = (cluster.listAll('minions') as readonly Node[]).filter((node) => isRuledOutBeforeResources(pod, node));
+  return { ...wait, ruledOutEarlier: ruledOut.map(({ metadata }) => metadata.name ?? '') };
 }
 
 function failingProbeOf(kernel: Kernel, pod: Pod): ClusterPodDetails['failingProbe'] {
@@ -107,7 +119,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
     return {
       key: keyOf(pod),
       labels,
-      ...(!pod.spec?.nodeName && { queued: queuedOf(kernel, pod) }),
+      ...(!pod.spec?.nodeName && { queued: queuedOf(sources, pod) }),
       ...eventsOf(pod),
       ...specFacts(pod),
       ...containerFacts(pod),

@@ -3,6 +3,9 @@ import { create } from 'zustand';
 import { leaveDemo } from '#app/state/clusters/open.ts';
 import { useLecture } from '#app/lectures/state.ts';
 import { currentMode } from '#app/state/mode.ts';
+import { advanceSequence, goToStep, playSequence, useSequencePlayer } from '#app/state/sequence.ts';
+import { closeComparison } from '#app/state/what-if.ts';
+import { useViewRules } from '../useViewRules.ts';
 import { showDemoDialog } from './panels.ts';
 import { nextDemoStop, previousDemoStop } from './present.ts';
 
@@ -18,8 +21,19 @@ function countPress(press: Promise<void>): Promise<void> {
   return press.finally(() => usePresses.setState(({ pending }) => ({ pending: pending - 1 })));
 }
 
+/** Moves through the steps that the view has lent. A comparison of remedies has none, and closes. */
+function moveInView(direction: Direction): void {
+  const { sequence } = useSequencePlayer.getState();
+  playSequence(false);
+
+  if (!sequence) closeComparison();
+  else if (direction === 'next') advanceSequence();
+  else if (sequence.step > 0) goToStep(sequence.step - 1);
+}
+
 /** Moves within the open demo or sheet. The stops of a sheet are not recorded, but run when they are reached. */
 export async function moveWithin(direction: Direction): Promise<void> {
+  if (useViewRules.getState().isOwnSlide) return moveInView(direction);
   if (currentMode().name !== 'sheet') return direction === 'next' ? nextDemoStop() : previousDemoStop();
 
   const { nextSheetStop, previousSheetStop } = await import('../sheets/run.ts');

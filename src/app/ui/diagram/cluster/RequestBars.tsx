@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { PodSummary } from '#protocol/index.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import { wordsWidth } from '#app/scenes/cluster/fit-words.ts';
-import { amountText, podShortOf, requestBar, requestOf } from '#app/scenes/cluster/footer.ts';
+import { amountText, isRuledOutEarlier, podShortOf, requestBar, requestOf } from '#app/scenes/cluster/footer.ts';
 import { REQUEST_BAR_PX } from '#app/scenes/cluster/machine-layout.ts';
 import type { Machine } from '#app/scenes/cluster/machines.ts';
 import type { Resource } from '#app/scenes/scheduling/requests.ts';
@@ -39,7 +39,8 @@ export function RequestBar({ machine, resource, width }: RequestBarProps): React
   const { capacity, requested, blocks } = bar;
   const greyTiles = new Set(machine.tiles.filter(({ workload }) => workload === undefined).map(({ id }) => id));
   const waiting = podShortOf(resource, scene);
-  const isShort = waiting !== undefined && requestOf(waiting, resource) > capacity - requested;
+  const lacksRoom = waiting !== undefined && requestOf(waiting, resource) > capacity - requested;
+  const isShort = lacksRoom && !isRuledOutEarlier(machine.node?.name ?? '', waiting, scene);
   const amounts = { amount: amountText(resource, Math.max(0, capacity - requested)), capacity: amountText(resource, capacity) };
   const hasUse = scene.layers.has(`${resource}-use`);
   const long = t('machine.unrequestedOf', amounts);

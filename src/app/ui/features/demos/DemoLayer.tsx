@@ -3,6 +3,7 @@ import { useHasSheet } from '#app/state/sheet.ts';
 import { lazyComponent } from '../../kit/lazy.tsx';
 import { showDemoDialog, useDemoPanels } from '../../actions/demos/panels.ts';
 import { useActivity } from '../../actions/layout.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 
 const DemoStrip = lazyComponent(async () => (await import('./DemoStrip.tsx')).DemoStrip);
 const SheetLayer = lazyComponent(async () => (await import('./sheets/SheetLayer.tsx')).SheetLayer, { preload: false });
@@ -11,6 +12,7 @@ const ChaptersDialog = lazyComponent(async () => (await import('./ChaptersDialog
 const QrDialog = lazyComponent(async () => (await import('./QrDialog.tsx')).QrDialog);
 const NotesWindow = lazyComponent(async () => (await import('./NotesWindow.tsx')).NotesWindow);
 const Spotlight = lazyComponent(async () => (await import('./Spotlight.tsx')).Spotlight);
+const OwnStepsStrip = lazyComponent(async () => (await import('./OwnStepsStrip.tsx')).OwnStepsStrip, { preload: false });
 const Room = lazyComponent(async () => (await import('./Room.tsx')).Room, { preload: false });
 
 const close = (): void => showDemoDialog(undefined);
@@ -21,9 +23,10 @@ export function DemoLayer(): React.JSX.Element {
   const hasSheet = useHasSheet();
   const { dialog, spotlight, notesWindow } = useDemoPanels();
   const isPresenting = useActivity() === 'presenting';
+  const isOwnSlide = useViewRules((rules) => rules.isOwnSlide);
   return (
     <>
-      {hasDemo && <DemoStrip />}
+      {isOwnSlide ? <OwnStepsStrip /> : hasDemo && <DemoStrip />}
       {hasSheet && <SheetLayer />}
       {dialog === 'chapters' && <ChaptersDialog onClose={close} />}
       {dialog === 'qr' && <QrDialog onClose={close} />}

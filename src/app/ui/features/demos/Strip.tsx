@@ -16,12 +16,13 @@ import { openNotesWindow } from './notes-window.ts';
 interface ButtonsProps {
   /** The buttons beside that of the notes window. */
   readonly tools: ReactNode;
+  readonly hasNotes?: boolean;
   readonly hasPrevious: boolean;
   readonly hasNext: boolean;
   readonly nextLabel: string;
 }
 
-function Buttons({ tools, hasPrevious, hasNext, nextLabel }: ButtonsProps): React.JSX.Element {
+function Buttons({ tools, hasNotes = true, hasPrevious, hasNext, nextLabel }: ButtonsProps): React.JSX.Element {
   const { t } = useTranslation('demos');
   const canLeave = usePreferences(({ presenter }) => !presenter) && !isEmbedded;
   const isInLecture = useLecture(({ lecture }) => lecture !== undefined) && !isEmbedded;
@@ -34,7 +35,7 @@ function Buttons({ tools, hasPrevious, hasNext, nextLabel }: ButtonsProps): Reac
   return (
     <div ref={buttons} className={styles['buttons']} data-auto-hide>
       <span className={styles['tools']}>
-        <IconButton icon="file" label={t('notes.open')} data-testid="demo-notes" onClick={openNotesWindow} />
+        {hasNotes && <IconButton icon="file" label={t('notes.open')} data-testid="demo-notes" onClick={openNotesWindow} />}
         {tools}
       </span>
       <IconButton

@@ -13,6 +13,7 @@ import { usePreferences } from '../../kit/preferences.ts';
 import { isTyping, listShortcuts } from '../../kit/shortcuts.ts';
 import { currentChapters, currentCursor } from '../../actions/demos/chapters.ts';
 import { clickerDirection } from '../../actions/demos/clicker-keys.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { currentActivity } from '../../actions/layout.ts';
 import { blankScreen, showSpotlight, useDemoPanels } from '../../actions/demos/panels.ts';
 import { goDeeper, nextStop, previousStop } from '../../actions/demos/clicker.ts';
@@ -43,6 +44,7 @@ function takesPageKeys(target: Element | undefined): boolean {
 function pageAction(direction: 'next' | 'previous', target: Element | undefined): (() => unknown) | undefined {
   const move = direction === 'next' ? nextStop : previousStop;
   if (useLecture.getState().lecture && usePreferences.getState().presenter) return move;
+  if (useViewRules.getState().isOwnSlide) return move;
   // A sheet that is being studied is scrolled.
   if (useSheet.getState().saved) return usePreferences.getState().presenter ? move : undefined;
 
@@ -62,6 +64,7 @@ export function voteAgain(): void {
 
 /** Whether something has been prepared for the clicker. In the user's own cluster, the arrows step through playback. */
 function hasPreparedStops(): boolean {
+  if (useViewRules.getState().isOwnSlide) return true;
   return useLecture.getState().lecture !== undefined || useSheet.getState().saved !== undefined || useDemo.getState().demo.marks.length > 0;
 }
 

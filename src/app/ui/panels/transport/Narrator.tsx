@@ -22,6 +22,7 @@ import { BackToStory, CaptionSign, CaptionText, ResultSign, SkipButton, StoryAct
 import { Tour } from './Tour.tsx';
 import { useFrame } from '../../actions/useFrame.ts';
 import { useSentence } from '../../actions/sentence.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import styles from './Narrator.module.css';
 import { useShownStop } from '#app/state/demo-stop.ts';
 import { captionParts, fitsTwoLines } from '#app/scenes/story/caption.ts';
@@ -157,11 +158,12 @@ export function Narrator({ offer }: NarratorProps): React.JSX.Element {
 
 function SequenceCaption({ sequence }: { readonly sequence: Sequence }): React.JSX.Element {
   const { names, step, caption, result, testId, skip } = sequence;
-  // A lesson has one counter, that of its tasks. The transport still shows the step.
+  // A lesson has one counter, that of its tasks, and a slide has one in its title. The transport still shows the step.
   const isInLesson = useLesson(({ lesson }) => lesson !== undefined);
+  const hasOtherCounter = useViewRules((rules) => rules.isSlide) || isInLesson;
   return (
     <div className={styles['narrator']}>
-      <span className={isInLesson ? 'sr-only' : styles['sign']}>{`${step + 1}/${names.length}`}</span>
+      <span className={hasOtherCounter ? 'sr-only' : styles['sign']}>{`${step + 1}/${names.length}`}</span>
       {result && <ResultSign result={result} />}
       <p className={styles['sentence']} aria-live="polite" title={caption} data-testid="narrator" data-step="sequence">
         <span data-testid={testId}>

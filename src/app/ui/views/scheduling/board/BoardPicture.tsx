@@ -107,9 +107,13 @@ export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule
       {children}
     </>
   );
-  const links: readonly Link[] = isPlacement
-    ? [{ from: 'queued', to: event.pod.node, route: 'down', state: 'now' }]
-    : highestRemoved(removals, needs).map(({ uid }) => ({ from: 'remover', to: `moved ${uid}`, route: 'down', state: 'now' }));
+  // The scheduler never talks to a node, so no arrow shows a placement.
+  const links: readonly Link[] = highestRemoved(removals, needs).map(({ uid }) => ({
+    from: 'remover',
+    to: `moved ${uid}`,
+    route: 'down',
+    state: 'now',
+  }));
 
   return (
     <>

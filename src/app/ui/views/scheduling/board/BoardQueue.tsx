@@ -43,11 +43,7 @@ export function BoardQueue({ entries, shown, width }: Props): React.JSX.Element 
         const own = shown.event?.pod?.uid === entry.pod.uid ? shown.event : undefined;
         const note = noteOf(entry, own);
         const drawing = drawingOf(entry.pod, shown, t);
-        const pod: PodDrawing = {
-          ...drawing,
-          look: 'pending',
-          attributes: { ...drawing.attributes, 'data-event': undefined, 'data-anchor': own && 'queued' },
-        };
+        const pod: PodDrawing = { ...drawing, look: 'pending', attributes: { ...drawing.attributes, 'data-event': undefined } };
         return (
           <div key={place} className={styles['entry']}>
             {entries.length > 1 && <b>{place + 1}</b>}

@@ -39,7 +39,7 @@ interface Props {
 /** A drag, an explainer and a slide's question keep one scale. On the slide, shrunken columns would give the answer away. */
 function useTops({ found: { nodes, requests }, step }: DecisionFrame, isDraggable: boolean): Ghost['tops'] {
   const isIllustration = useViewRules((rules) => rules.isIllustration);
-  const isAsking = useViewRules((rules) => rules.isSlide) && step.kind === 'start';
+  const isAsking = useViewRules(({ isSlide, isOwnSlide }) => isSlide && !isOwnSlide) && step.kind === 'start';
   const isResized = useEditor(({ edits }) => Object.keys(edits.requests).length > 0);
 
   const whole = isIllustration ? steadyTops(nodes) : isDraggable || isAsking ? columnTops(nodes) : columnTopsWithRoom(nodes, requests);
@@ -82,11 +82,17 @@ function withLabels(scene: SceneNode, known: readonly Pick<SceneNode['node'], 'n
   return { ...scene, node: { ...scene.node, labels } };
 }
 
+/** Whether only default spreading counts zones. A class that follows one pod after another would see the nodes change places for it. */
+function hasOnlyDefaultZones({ asks, volumes = [] }: FoundAttempt): boolean {
+  return volumes.length === 0 && asks.every(({ kind }) => ['selects', 'prefers', 'tolerates'].includes(kind));
+}
+
 /** The nodes as cards, inside their regions where those matter. In a large cluster most are tiles. */
 export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { found, scene, step } = frame;
   const board = use(BoardContext);
+  const isOwnSlide = useViewRules((rules) => rules.isOwnSlide);
   const [picked, setPicked] = useState('');
   const pick = useCallback(
     (name: string) => {
@@ -109,13 +115,15 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const ghost = { ...ghostOf(found, tops), resources, others, letters, thinShare, onResize };
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
   // Default spreading counts zones from the second pod on. Grouping a few nodes by zone only then would make them change places.
-  const regions = hasRegions && (hasOwnRules || tiles) ? regionsOf(found, scene) : [];
+  const keepsOrder = !hasOwnRules || (isOwnSlide && hasOnlyDefaultZones(found));
+  const regions = hasRegions && (!keepsOrder || tiles) ? regionsOf(found, scene) : [];
   // A zone of one node says no more than that node's label, unless it has a count or a disk.
   const areZonesTelling = countsPods || Boolean(found.volumes?.length) || regions.length < scene.length;
   const zones =
     cards.length > cardsPerRow || !areZonesTelling ? [] : regions.filter(({ nodes }) => nodes.some((each) => cards.includes(each)));
   const zoneOf = ({ node }: SceneNode): Region | undefined => zones.find(({ name }) => name === (node.region ?? ''));
-  const links = ruleLinks(frame, cards);
+  // The class has seen each rule's lines in its own step.
+  const links = ruleLinks(frame, isOwnSlide && step.kind === 'result' ? [] : cards);
   const hasSmallTiles = cards.some(({ node }) => node.residents.length >= namedPods + Number(node.name !== found.attempt.node));
   const look: DecisionLook = { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, isShort: layout.isShort };
 

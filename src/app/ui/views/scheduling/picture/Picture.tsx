@@ -23,7 +23,7 @@ import { WhatIfButtons, usePodControls } from '../edit/EditButtons.tsx';
 import { EditableContext, setRequest, useEditor } from '../edit/editor.ts';
 import { useChoices, useLinkedEdits, useWhatIf } from '../edit/useWhatIf.ts';
 import { DecisionSteps } from '../timeline/TimelineSteps.tsx';
-import { useCaption, useStepNames } from './labels.ts';
+import { useCaption, useStepNames, useStepTitle } from './labels.ts';
 import { Moment } from './Moment.tsx';
 import { Nodes } from './Nodes.tsx';
 import { Queue } from './Queue.tsx';
@@ -81,6 +81,8 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
   const isAtAttempt = useEditor(({ edits }) => edits.isAtAttempt);
   const { pod } = actual.attempt;
   const isExample = messageId === EXAMPLE_ATTEMPT;
+  // The slide's title says how the attempt ends.
+  const hasNotes = !useViewRules((rules) => rules.isOwnSlide);
   const isUnplaced = step.kind === 'result' && !found.attempt.node;
 
   const place = isExample ? (
@@ -94,10 +96,10 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
   );
   const after = (
     <>
-      {isUnplaced && !found.attempt.preemption?.nominated ? (
+      {hasNotes && isUnplaced && !found.attempt.preemption?.nominated ? (
         <Note tone="bad">{t('picture.pending')}</Note>
       ) : (
-        !isExample && !isWhatIf && <Moment atUs={found.atUs} pod={pod} />
+        hasNotes && !isExample && !isWhatIf && <Moment atUs={found.atUs} pod={pod} />
       )}
       <WhatIfButtons messageId={messageId} />
     </>
@@ -141,6 +143,7 @@ const Scene = memo(function Scene({ actual, found, landing, messageId, queue }: 
   const place = queue.indexOf(pod);
   const nextPod = place === -1 || mode !== 'watch' || (isFollowing && isPlaying) ? undefined : queue[place + 1];
   const names = useStepNames(found, steps);
+  const title = useStepTitle(frame, names[index] ?? '');
 
   const onResize = isWhatIf ? (resource: Resource, amount: number) => setRequest(actual, resource, amount) : undefined;
   const canvas = (
@@ -168,6 +171,7 @@ const Scene = memo(function Scene({ actual, found, landing, messageId, queue }: 
         messageId={mode === 'watch' ? messageId : 0}
         names={isAsking ? [t('picture.predict')] : names}
         step={index}
+        title={isAsking ? undefined : title}
         goTo={goTo}
         caption={isAsking ? t('picture.ask') : isExample && index === 0 && !isWhatIf ? t('picture.exampleStart') : caption}
         result={isResult ? (node ? 'done' : 'problem') : undefined}

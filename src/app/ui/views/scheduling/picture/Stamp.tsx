@@ -87,9 +87,9 @@ export function Stamp({ scene, frame }: { readonly scene: SceneNode; readonly fr
   const verdict = (preempting && preemptionVerdict(preempting, scene.node.name, t)) ?? filterVerdict(scene, frame, t);
   if (!verdict) return undefined;
 
-  // A slide that compares several reasons has no room for the details of one.
+  // A slide that compares several reasons has no room for the details of one. Its caption explains a preemption.
   const reasons = new Set(frame?.scene.flatMap(({ rejection }) => rejection?.plugin ?? []));
-  const isBrief = isSlide && !preempting && reasons.size > 1;
+  const isBrief = isSlide && (preempting !== undefined || reasons.size > 1);
   const detail = !isBrief && (verdict.detail ?? (namesPlugin && scene.rejection?.plugin));
   const isNow = step?.kind === 'filter' && (!scene.rejection || scene.rejection.plugin === step.plugin);
   return (

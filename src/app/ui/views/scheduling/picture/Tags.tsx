@@ -1,5 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { workloadOf } from '#lib/kubernetes/workload.ts';
+import { CORDONED } from '#protocol/pending/fixes.ts';
 import { withConjunctions } from '#app/scenes/scheduling/conjunctions.ts';
 import { tagAnchor } from '#app/scenes/scheduling/rule-links.ts';
 import type { SceneNode, SceneStep } from '#app/scenes/scheduling/scene.ts';
@@ -69,7 +70,10 @@ function CappedTags({ tags, max, ...rest }: TagsProps & { readonly max: number }
 export function NodeTags({ scene, linked }: Pick<TagsProps, 'linked'> & { readonly scene: SceneNode }): React.JSX.Element {
   // On a slide, the words of a node's score already say which preferred labels it lacks.
   const isSlide = useViewRules((rules) => rules.isSlide);
-  const tags = nodeTags(scene).filter(({ code }) => !(isSlide && code === 'noLabel' && scene.tally?.parts.length));
+  const isInScore = ({ code }: CardTag): boolean => code === 'noLabel' && Boolean(scene.tally?.parts.length);
+  // Its name plate says that it is cordoned.
+  const isOnPlate = ({ evidence }: CardTag): boolean => evidence?.startsWith(`${CORDONED}:`) === true;
+  const tags = nodeTags(scene).filter((tag) => !(isSlide && (isInScore(tag) || isOnPlate(tag))));
   return <CappedTags tags={tags} max={MAX_TAGS.node} node={scene.node.name} linked={linked} />;
 }
 
@@ -114,7 +118,6 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
       <b>{found.pod.metadata.name}</b>
       {controls ? controls.requests(amounts) : <Tags tags={amounts} />}
       {children}
-      <i className={styles['exit']} data-anchor="pod exit" />
       {(rules.length > 0 || controls) && (
         <span className={styles['rules']}>
           <CappedTags tags={rules} max={controls ? Infinity : Math.max(2, MAX_TAGS.pod - amounts.length)} buttonOf={controls?.buttonOf} />

@@ -1,8 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { FoundAttempt } from '#protocol/index.ts';
 import type { DecisionCaption } from '#app/scenes/scheduling/caption.ts';
+import { shortNodeName } from '#app/scenes/board/words.ts';
+import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { fittedCaption } from '#app/scenes/diagram/pods.ts';
-import type { SceneStep } from '#app/scenes/scheduling/scene.ts';
+import type { DecisionFrame, SceneStep } from '#app/scenes/scheduling/scene.ts';
 import { measureOf } from '#app/scenes/scheduling/scores.ts';
 
 type Group = 'has' | 'rule' | 'filter' | 'reason' | 'rulesOut' | 'score';
@@ -20,6 +22,17 @@ export function useStepNames({ attempt }: FoundAttempt, steps: readonly SceneSte
     if (plugin === '') return t(`picture.step.${kind}`);
     return kind === 'score' ? label('score', measureOf(attempt, plugin)) : label('filter', plugin);
   });
+}
+
+/** Example: the step "Enough room?" has the title "Filter: Enough room?". */
+export function useStepTitle({ step: { kind, plugin }, found }: DecisionFrame, name: string): string {
+  const { t } = useTranslation('scheduling');
+  const { node, preemption } = found.attempt;
+
+  if (kind === 'start') return t('picture.title.start', { pod: shortPodName(found.pod.metadata.name ?? '') });
+  if (kind === 'result' && node) return t('picture.title.bind', { node: shortNodeName(node) });
+  if (kind === 'result' && !preemption?.nominated) return t('picture.pending');
+  return plugin !== '' && (kind === 'filter' || kind === 'score') ? t(`picture.title.${kind}`, { name }) : name;
 }
 
 export function useCaption({

@@ -4,9 +4,10 @@ import { actionTimeline, findLateDecision } from '#app/scenes/board/timeline.ts'
 import { openBoard, useBoard } from '#app/state/board.ts';
 import { currentPlaybackDriver } from '#app/state/playback-driver.ts';
 import { RESULT_STEP, noteFollowing, openScheduling, resetScheduling, useScheduling } from '#app/state/scheduling.ts';
-import { playSequence } from '#app/state/sequence.ts';
+import { playSequence, useSequencePlayer } from '#app/state/sequence.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { Move } from '#protocol/board.ts';
+import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { usePresentProblem } from '../usePresentProblem.ts';
 import { openMove, useLoadedMoves } from './moves.ts';
 
@@ -15,6 +16,22 @@ interface Props {
   readonly position: number;
   /** The view was open when the action began. */
   readonly isWatched: boolean;
+}
+
+/** In front of a class, a decision opens at its first step, and only the clicker moves it. */
+const waitsForClicker = (): boolean => useViewRules.getState().isOwnSlide;
+
+/** Takes a finished decision back to its start when a teacher begins to present it. */
+function useRewindForClass(): void {
+  const isOwnSlide = useViewRules((rules) => rules.isOwnSlide);
+  useEffect(() => {
+    if (!isOwnSlide) return;
+
+    const { pictureStep } = useScheduling.getState();
+    const isAtResult = pictureStep === RESULT_STEP || useSequencePlayer.getState().sequence?.result !== undefined;
+    playSequence(false);
+    noteFollowing({ isSkipped: false, pictureStep: isAtResult ? 0 : pictureStep });
+  }, [isOwnSlide]);
 }
 
 /** A watched action runs to its result at once, because its moves take the place of its story. */
@@ -36,7 +53,7 @@ function useLastingProblem({ position, isWatched }: Props): void {
 
     if (problem.type === 'node') openBoard({ step: RESULT_STEP });
     else if (useScheduling.getState().place.pod !== problem.pod) openScheduling({ pod: problem.pod, tab: 'picture' });
-    noteFollowing({ followed: position, isFollowing: false, pictureStep: RESULT_STEP });
+    noteFollowing({ followed: position, isFollowing: false, pictureStep: waitsForClicker() ? 0 : RESULT_STEP });
   }, [problem, position, isWatched, isFollowing]);
 }
 
@@ -47,7 +64,7 @@ function useLateDecision({ isWatched }: Props): void {
   const step = useBoard((state) => (isOnBoard && isWatched ? state.step : undefined));
   useEffect(() => {
     const decision = moves && step !== undefined && findLateDecision(moves, step);
-    if (decision) void openMove(decision, 0, true).then((isOpen) => isOpen && playSequence(true));
+    if (decision) void openMove(decision, 0, true).then((isOpen) => isOpen && playSequence(!waitsForClicker()));
   }, [step, moves]);
 }
 
@@ -58,6 +75,7 @@ export function FollowMoves(props: Props): null {
   const { board, actions, latestAction } = useLoadedMoves();
   const hasPlace = useScheduling(({ place }) => place.pod !== '' || place.tab === 'board');
   const isBehind = useScheduling(({ followed }) => followed !== undefined && followed !== position);
+  useRewindForClass();
   useSkippedStory(props);
   useLastingProblem(props);
   useLateDecision(props);
@@ -77,12 +95,13 @@ export function FollowMoves(props: Props): null {
 
     const { pictureStep, isSkipped } = useScheduling.getState();
     const plays = isNew && isWatched && !isSkipped;
-    const step = isSkipped || pending ? RESULT_STEP : hasPlace || plays ? 0 : pictureStep;
+    const opensAtResult = isSkipped || (pending !== undefined && !waitsForClicker());
+    const step = opensAtResult ? RESULT_STEP : hasPlace || plays ? 0 : pictureStep;
     void openMove(first, step, !pending).then((isOpen) => {
       if (!isOpen) return;
       // An action that has yet to move anything is still to be followed.
       noteFollowing({ followed: isNew ? position : -1 });
-      playSequence(plays);
+      playSequence(plays && !waitsForClicker());
     });
   }, [board, actions, latestAction, position, isWatched, hasPlace, isBehind]);
   return null;

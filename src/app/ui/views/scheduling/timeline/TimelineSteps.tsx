@@ -69,7 +69,7 @@ function inTimeline(own: Sequence, place: Place, nameOf: (move: TimelineMove) =>
   }
 
   const onward = after.length > 0 ? () => goTo(next) : undefined;
-  return { ...own, names, step, goTo, onward, ownStep: own.step, isCompact: names.length > MAX_NAMED_STEPS };
+  return { ...own, names, step, goTo, onward, ownStep: own.step, ownCount: own.names.length, isCompact: names.length > MAX_NAMED_STEPS };
 }
 
 /** `move` is the index of the move on screen, and the sequence has its own steps. */

@@ -1,0 +1,34 @@
+// The title of the Scheduling view's step, while a teacher presents their own cluster.
+import { useTranslation } from 'react-i18next';
+import { hasNextStep, useSequencePlayer } from '#app/state/sequence.ts';
+import '../../kit/texts/demos.ts';
+import { ChapterCount, Strip } from './Strip.tsx';
+import { useAutoHide } from './useAutoHide.ts';
+
+export function OwnStepsStrip(): React.JSX.Element {
+  const { t } = useTranslation('demos');
+  const sequence = useSequencePlayer((state) => state.sequence);
+  const { names = [], step = 0, ownStep = step, ownCount = names.length, title = names[step] } = sequence ?? {};
+  useAutoHide();
+
+  return (
+    <Strip
+      label={t('strip')}
+      heading={
+        <>
+          {ownCount > 1 && <ChapterCount chapter={ownStep + 1} count={ownCount} />}
+          <strong data-testid="demo-name">{title}</strong>
+        </>
+      }
+      chapter={step + 1}
+      phase="done"
+      step={ownStep}
+      isMoving={false}
+      tools={undefined}
+      hasNotes={false}
+      hasPrevious={step > 0}
+      hasNext={sequence !== undefined && hasNextStep(sequence)}
+      nextLabel={t('next')}
+    />
+  );
+}
