@@ -36,7 +36,10 @@ async function pressUntil(page: Page, key: string, isThere: () => Promise<boolea
 
 const slideOf = (page: Page) => page.getByTestId('lecture-slide');
 const showsSlide = (page: Page, text: string) => async () => (await slideOf(page).filter({ hasText: text }).count()) > 0;
-const pictureWidth = (page: Page) => slideOf(page).getByTestId('sheet-picture').evaluate((image: HTMLImageElement) => image.naturalWidth);
+const pictureWidth = (page: Page) =>
+  slideOf(page)
+    .getByTestId('sheet-picture')
+    .evaluate((image: HTMLImageElement) => image.naturalWidth);
 
 test('a Marp file with pictures is given between two demos, from its link and with the arrows', async ({ page, context }) => {
   const foreign: string[] = [];
@@ -45,7 +48,7 @@ test('a Marp file with pictures is given between two demos, from its link and wi
   await open(page, 'open-folder', DECK);
   await page.getByTestId('sheet-leave').click();
 
-  await page.getByTestId('learn').click();
+  await page.getByTestId('lessons').click();
   await page.getByRole('tab', { name: 'For teachers' }).click();
   for (const id of ['pod', 'own', 'pending']) await page.getByTestId(`lecture-tick-${id}`).check();
   await page.getByTestId('lecture-print-own').click();
@@ -62,7 +65,12 @@ test('a Marp file with pictures is given between two demos, from its link and wi
   await pressUntil(page, 'ArrowRight', showsSlide(page, 'Cloud computing, week 3'));
   await expect(slideOf(page)).not.toContainText(/Ask who|_class|marp/);
 
-  for (const [text, width] of [['Pods are disposable', 100], ['Who does what', 0], ['Three nodes', 899], ['image: nginx', 0]] as const) {
+  for (const [text, width] of [
+    ['Pods are disposable', 100],
+    ['Who does what', 0],
+    ['Three nodes', 899],
+    ['image: nginx', 0],
+  ] as const) {
     await page.keyboard.press('ArrowRight');
     await expect(slideOf(page)).toContainText(text);
     if (width > 0) await expect.poll(() => pictureWidth(page)).toBeGreaterThan(width);
@@ -109,7 +117,10 @@ test('photographs are left out of the link, and its file has them', async ({ pag
   mkdirSync(folder, { recursive: true });
   await writeFile(`${folder}/1.jpg`, await photograph(page), 'base64');
   for (const number of [2, 3]) copyFileSync(`${folder}/1.jpg`, `${folder}/${number}.jpg`);
-  await writeFile(`${folder}/talk.md`, [1, 2, 3].map((number) => `## Photo ${number}\r\n\r\n![](${number}.jpg)\r\n`).join('\r\n---\r\n\r\n'));
+  await writeFile(
+    `${folder}/talk.md`,
+    [1, 2, 3].map((number) => `## Photo ${number}\r\n\r\n![](${number}.jpg)\r\n`).join('\r\n---\r\n\r\n'),
+  );
 
   await open(page, 'open-folder', folder);
   await expect(page.getByTestId('sheet-picture')).toHaveCount(3, SLOW);

@@ -220,7 +220,12 @@ export default {
     away: 'must avoid {{text}}',
     ratherAway: 'prefers to avoid {{text}}',
   },
-  title: { start: 'Which node gets {{pod}}?', filter: 'Filter: {{name}}', score: 'Score: {{name}}', bind: 'Bind: the pod’s nodeName becomes {{node}}' },
+  title: {
+    start: 'Which node gets {{pod}}?',
+    filter: 'Filter: {{name}}',
+    score: 'Score: {{name}}',
+    bind: 'Bind: the pod’s nodeName becomes {{node}}',
+  },
   step: { filter: 'Filter', retry: 'Try again', start: 'The pod', score: 'Score', preempt: 'Preempt', result: 'Result' },
   filter: {
     TaintToleration: 'Tolerated?',

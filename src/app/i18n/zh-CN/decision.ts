@@ -217,7 +217,12 @@ export default {
     away: '必须避开 {{text}}',
     ratherAway: '尽量避开 {{text}}',
   },
-  title: { start: '{{pod}} 会去哪个节点？', filter: '过滤：{{name}}', score: '打分：{{name}}', bind: '绑定：把 Pod 的 nodeName 写成 {{node}}' },
+  title: {
+    start: '{{pod}} 会去哪个节点？',
+    filter: '过滤：{{name}}',
+    score: '打分：{{name}}',
+    bind: '绑定：把 Pod 的 nodeName 写成 {{node}}',
+  },
   step: { filter: '过滤', retry: '再次尝试', start: '待调度', score: '打分', preempt: '抢占', result: '结果' },
   filter: {
     TaintToleration: '能容忍？',

@@ -17,8 +17,7 @@ export interface Document {
 /** A picture that is written in HTML, or as the background of a reveal.js slide, leaves no prose. */
 const HTML_PICTURE = /<img\b|\bdata-background(?:-image)?=/i;
 
-const isHeading = (part: ClassedDraft | undefined): part is HeadingBlock => part?.kind === 'heading' && part.level > 0;
-const isSeparator = (part: ClassedDraft | undefined): part is HeadingBlock => part?.kind === 'heading' && part.level === 0;
+const isHeading = (part: ClassedDraft): part is HeadingBlock => part.kind === 'heading' && part.level > 0;
 const passage = (markdown: string): Passage => ({ kind: 'prose', markdown, sentences: [], aside: undefined });
 
 /** Returns the lines from the number `from` up to, and without, the number `to`. */
@@ -48,23 +47,24 @@ function asOneSlide(parts: readonly ClassedDraft[], deck: Deck): readonly Classe
   const heading = parts.find(isHeading);
   if (!heading) return parts;
 
-  const isWithin = (part: ClassedDraft): part is HeadingBlock => isHeading(part) && (deck === 'marp' || part.level > heading.level);
+  const isWithin = (part: ClassedDraft): part is HeadingBlock => isHeading(part) && (deck.isMarp || part.level > heading.level);
   const others = parts.filter((part) => part !== heading).map((part) => (isWithin(part) ? passage(`### ${part.title}`) : part));
   return [heading, ...others];
 }
 
 /** Makes one chapter of each slide that has no command, also if it has only a heading or a picture. */
 export function withWholeSlides(parts: readonly ClassedDraft[], { source, deck }: Document): readonly ClassedDraft[] {
-  const slides: { readonly separator?: HeadingBlock; readonly parts: ClassedDraft[] }[] = [{ parts: [] }];
+  const slides: { readonly line: number; readonly separator?: HeadingBlock; readonly parts: ClassedDraft[] }[] = [{ line: 0, parts: [] }];
   for (const part of withWholeTitles(parts, source)) {
-    if (isSeparator(part)) slides.push({ separator: part, parts: [] });
+    if (part.kind === 'heading' && part.level === 0) slides.push({ line: part.line, separator: part, parts: [] });
+    else if (isHeading(part) && part.level <= deck.dividerLevel) slides.push({ line: part.line, parts: [part] });
     else slides.at(-1)?.parts.push(part);
   }
 
-  const joined = slides.flatMap(({ separator, parts: own }, index) => {
-    const lines = linesBetween(source, separator?.line ?? 0, slides[index + 1]?.separator?.line);
+  const joined = slides.flatMap(({ line, separator, parts: own }, index) => {
+    const lines = linesBetween(source, line, slides[index + 1]?.line);
     const isOnlyPicture = own.length === 0 && lines.some(({ text }) => HTML_PICTURE.test(text));
-    const isOneSlide = deck !== 'none' && !own.some(({ kind }) => kind === 'command');
+    const isOneSlide = (deck.isMarp || deck.hasSeparators) && !own.some(({ kind }) => kind === 'command');
 
     const content = isOnlyPicture ? [passage('')] : isOneSlide ? asOneSlide(own, deck) : own;
     return separator ? [separator, ...content] : content;

@@ -18,6 +18,8 @@ export type Row =
 type Taken = readonly [rows: readonly Row[], next: number];
 
 const HEADING = /^ {0,3}(#{1,6})\s+(.*)$/;
+/** Closing marks, or attributes such as `{#pods}` and `{bg=white .dark}`. */
+const HEADING_END = / #+ *$|\{(?:[#.]|[\w-]+=)[^{}]{0,200}\} *$/;
 const UNDERLINE = /^(?:=+|-+)\s*$/;
 const LIST_ITEM = /^\s*(?:[-*+]|\d{1,9}[.)])\s/;
 const TABLE_RULE = /^(?=.*\|)(?=.*-)[\s:|-]+$/;
@@ -80,7 +82,7 @@ function take(lines: Source, index: number, isInList: boolean, keepsLineBreaks: 
   if (beginsTable(lines, index)) return takeTable(lines, index);
 
   const [, marks, title = ''] = HEADING.exec(text) ?? [];
-  if (marks) return [[{ kind: 'heading', text: title.replace(/ #+$|\{#[\w-]+\}$/, '').trim(), level: marks.length }], index + 1];
+  if (marks) return [[{ kind: 'heading', text: title.replace(HEADING_END, '').trim(), level: marks.length }], index + 1];
 
   const isCode = indentOf(text) >= CODE_INDENT && !isInList && !LIST_ITEM.test(text);
   return isCode ? takeIndented(lines, index) : takeText(lines, index, keepsLineBreaks);

@@ -78,6 +78,20 @@ test('the room does not see the notes of a reveal.js file', () => {
   expect(pagesOf(['## A lab', 'Note: this takes a minute.'])).toMatchObject([{ text: 'Note: this takes a minute.' }]);
 });
 
+test('the room does not see the notes of a file that empty lines or headings divide', () => {
+  const texts = (markdown: string) => slidesIn(markdown).map(({ page, notes }) => [page.heading, page.text, notes]);
+  expect(texts('# A\n\n\n\n## B\nb\n\nNote: slowly\n\n\n\n## C {bg=red}\n<aside class="notes" data-markdown>\nfast\n</aside>')).toEqual([
+    ['A', '', ''],
+    ['B', 'b', 'slowly'],
+    ['C', '', 'fast'],
+  ]);
+  expect(texts('---\nheadingDivider: 2\n---\n# A\n## B\n### b\n## C\n<!-- fast -->')).toEqual([
+    ['A', '', ''],
+    ['B', '### b', ''],
+    ['C', '', 'fast'],
+  ]);
+});
+
 test('HTML stays text, and code keeps its comments', () => {
   const lines = ['More <i>buoys</i>', '', '<script>alert(1)</script>', '', '<img src=x onerror="alert(1)">'];
   const [page] = pagesOf(['## HTML', ...lines, '', '```html', '<!-- ![a](b.png) -->', '```']);

@@ -20,12 +20,12 @@ function sourceOfParts({ title, parts }: SheetChapter): Source {
 }
 
 /** Sets any chapter as a slide. A chapter with commands is not shown so, but may have notes. */
-export function slideOf({ deck = 'none' }: Sheet, chapter: SheetChapter): Slide {
+export function slideOf({ deck }: Sheet, chapter: SheetChapter): Slide {
   const known = slides.get(chapter);
   if (known) return known;
 
-  const { lines, notes } = slideTextOf(chapter.source ?? sourceOfParts(chapter), deck);
-  const slide = { pages: pagesOf(rowsOf(lines, deck === 'marp')), notes };
+  const { lines, notes } = slideTextOf(chapter.source ?? sourceOfParts(chapter), deck?.hasNoteLines === true);
+  const slide = { pages: pagesOf(rowsOf(lines, deck?.isMarp === true)), notes };
   slides.set(chapter, slide);
   return slide;
 }

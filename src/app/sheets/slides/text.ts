@@ -2,7 +2,6 @@
 import { replaceEnclosed, withoutComments } from '../read/dialects/enclosed.ts';
 import { withPreformatted } from '../read/dialects/html.ts';
 import { toCommonMark } from '../read/dialects/index.ts';
-import type { Deck } from '../read/dialects/slides.ts';
 import { type Source, findLine, mapText } from '../read/source.ts';
 import { outsideCode, withPictureMarks } from './picture-marks.ts';
 
@@ -22,7 +21,9 @@ const DIRECTIVE =
 const NOTES_MARK = /^\s*(?:notes?:|\?{3}\s*$)/i;
 /** The tags that only arrange a slide. A line of nothing else has nothing to read. */
 const LAYOUT_TAG = /<\/?(?:div|center|section|span|figure|p|a|br|v-clicks?)(?:\s[^<>]{0,500})?\/?>/gi;
-const ASIDE_NOTES = { opening: /<aside class="notes">/, closing: /<\/aside>/ };
+/** An icon font's element, such as `<i class="fa fa-cube"></i>`, has no text. */
+const ICON = /<i class="[^"<>]{0,200}"><\/i> ?/g;
+const ASIDE_NOTES = { opening: /<aside class="notes"[^<>]{0,200}>/, closing: /<\/aside>/ };
 
 function withoutLayout(text: string): string {
   const rest = text.replaceAll(LAYOUT_TAG, '');
@@ -31,10 +32,10 @@ function withoutLayout(text: string): string {
 
   // A heading and a table's row end with their line.
   const lineBreak = /^\s*#|\|/.test(text) ? ' ' : '  \n';
-  return outsideCode(text, (piece) => piece.replaceAll(/<br ?\/?>/gi, lineBreak)).replace(/\n\s*$/, '');
+  return outsideCode(text, (piece) => piece.replaceAll(ICON, '').replaceAll(/<br ?\/?>/gi, lineBreak)).replace(/\n\s*$/, '');
 }
 
-export function slideTextOf(source: Source, deck: Deck): SlideText {
+export function slideTextOf(source: Source, hasNoteLines: boolean): SlideText {
   const notes: string[] = [];
   function keepNote(text: string): string {
     if (!DIRECTIVE.test(text.trim())) notes.push(text.trim());
@@ -55,7 +56,7 @@ export function slideTextOf(source: Source, deck: Deck): SlideText {
   }
 
   const all = toCommonMark(source, { readsTabOptions: true }, readHtml).filter(({ text, fenced }) => fenced || text !== '***');
-  const end = deck === 'other' ? findLine(all, 0, ({ text, fenced }) => !fenced && NOTES_MARK.test(text)) : all.length;
+  const end = hasNoteLines ? findLine(all, 0, ({ text, fenced }) => !fenced && NOTES_MARK.test(text)) : all.length;
   const spoken = all.slice(end).map(({ text }) => text);
   notes.push(spoken.join('\n').replace(NOTES_MARK, '').trim());
 

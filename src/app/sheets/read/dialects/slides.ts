@@ -21,15 +21,29 @@ export function frontMatterTitle(source: Source): string | undefined {
   return titles[0]?.trim().replaceAll(/^["']|["']$/g, '');
 }
 
-/** The tool that a sheet's slides were written for. A sheet without separators is no deck. */
-export type Deck = 'marp' | 'other' | 'none';
+/** The conventions of the tool for which a sheet's slides were written. */
+export interface Deck {
+  /** Marp shows each line break, and keeps all headings between two separators on one slide. */
+  readonly isMarp: boolean;
+  readonly hasSeparators: boolean;
+  /** A line that begins with `Note:` begins the speaker's notes. In a lab, such a line is ordinary text. */
+  readonly hasNoteLines: boolean;
+  /** Marp's `headingDivider`: the deepest level of heading that begins a slide, or 0. */
+  readonly dividerLevel: number;
+}
 
-/** With `headingDivider`, Marp begins a slide at each heading, as a lab's sections do. */
+/** Only reveal.js files have such lines. */
+const REVEAL_LINE = /^notes?:\s*$|<!-- *\.(?:slide|element)\b/i;
+
 export function deckOf(source: Source, hasSeparators: boolean): Deck {
-  const frontMatter = source.slice(0, frontMatterLength(source));
-  if (source.some(({ text }) => /^(?:<!-- *)?headingDivider *:/.test(text))) return 'none';
-  if (frontMatter.some(({ text }) => /^marp *: *true/.test(text))) return 'marp';
-  return hasSeparators ? 'other' : 'none';
+  const divider = source.find(({ text }) => /^(?:<!-- *)?headingDivider *:/.test(text));
+  const isMarp = divider !== undefined || source.slice(0, frontMatterLength(source)).some(({ text }) => /^marp *: *true/.test(text));
+
+  // Many reveal.js files separate their slides by three empty lines.
+  const gaps = source.filter(({ text }, index) => text.startsWith('#') && [1, 2, 3].every((back) => source[index - back]?.text === ''));
+  const isReveal = hasSeparators || gaps.length > 1 || source.some(({ text }) => REVEAL_LINE.test(text));
+
+  return { isMarp, hasSeparators, hasNoteLines: isReveal && !isMarp, dividerLevel: Number(divider?.text.match(/[1-6]/g)?.at(-1) ?? 0) };
 }
 
 export function slides(written: Source): Source {

@@ -7,7 +7,7 @@ import { type FittedCommand, fitCommand, withChoices } from '#app/sheets/fit/fit
 import { type Follower, followerOf } from '#app/sheets/followers.ts';
 import { type Place, endsWithPrompt, isExit, listenedPort, placeOf } from '#app/sheets/places.ts';
 import type { Command, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
-import { moveAfter, moveBefore, startOfChapter } from '#app/sheets/steps.ts';
+import { moveAfter, moveBefore, pageAt, startOfChapter } from '#app/sheets/steps.ts';
 import { filesDue, folderVersionOf, writeSheetFile } from '#app/sheets/writing.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { isSkipping, releasePause } from '#app/state/playback.ts';
@@ -243,6 +243,9 @@ function closeUsedPanes(): void {
     if (isInPane(entry) && own.includes(entry.id) && entry.id < Math.max(...own)) stop(entry.id);
 }
 
+/** A press on a slide turns it, whatever the cluster is doing behind it. */
+const showsSlide = ({ sheet, saved }: OpenSheet): boolean => pageAt(sheet, saved) !== undefined && !usePlaying.getState().isSlideAside;
+
 /** Whether the clicker has somewhere to go in the sheet. */
 export async function hasSheetStop(direction: 'next' | 'previous'): Promise<boolean> {
   await whenSheetRead();
@@ -251,6 +254,8 @@ export async function hasSheetStop(direction: 'next' | 'previous'): Promise<bool
   if (direction === 'previous') return moveBefore(open.sheet, open.saved) !== undefined;
 
   if (usePlaying.getState().isSlideAside) return true;
+
+  if (showsSlide(open)) return moveAfter(open.sheet, open.saved) !== undefined;
 
   const isBusy = useConsent.getState().questions.length > 0 || isPlayingChange(useWorld.getState());
   return isBusy || offeredMismatch(useLog.getState()) !== undefined || moveAfter(open.sheet, open.saved) !== undefined;
@@ -262,8 +267,8 @@ export function nextSheetStop(): Promise<void> {
     if (useConsent.getState().questions.length > 0) return;
 
     const mismatch = offeredMismatch(useLog.getState());
-    if (mismatch) return resolveMismatch(mismatch);
-    if (isPlayingChange(useWorld.getState())) return finishLastCommand();
+    if (mismatch && !showsSlide(open)) return resolveMismatch(mismatch);
+    if (isPlayingChange(useWorld.getState()) && !showsSlide(open)) return finishLastCommand();
     if (usePlaying.getState().isSlideAside) return putSlideAside(false);
 
     const move = moveAfter(open.sheet, open.saved);

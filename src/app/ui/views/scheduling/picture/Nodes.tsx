@@ -82,9 +82,13 @@ function withLabels(scene: SceneNode, known: readonly Pick<SceneNode['node'], 'n
   return { ...scene, node: { ...scene.node, labels } };
 }
 
-/** Whether only default spreading counts zones. A class that follows one pod after another would see the nodes change places for it. */
-function hasOnlyDefaultZones({ asks, volumes = [] }: FoundAttempt): boolean {
-  return volumes.length === 0 && asks.every(({ kind }) => ['selects', 'prefers', 'tolerates'].includes(kind));
+/**
+ * Default spreading counts zones from the second pod on, and grouping a few nodes by zone only then would make them change places. A class
+ * that follows one pod after another keeps their order also if the pod has rules about single nodes.
+ */
+function keepsNodeOrder({ asks, volumes = [] }: FoundAttempt, hasOwnRules: boolean, isOwnSlide: boolean): boolean {
+  const isAboutSingleNodes = volumes.length === 0 && asks.every(({ kind }) => ['selects', 'prefers', 'tolerates'].includes(kind));
+  return !hasOwnRules || (isOwnSlide && isAboutSingleNodes);
 }
 
 /** The nodes as cards, inside their regions where those matter. In a large cluster most are tiles. */
@@ -114,9 +118,7 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const tops = useTops(frame, onResize !== undefined);
   const ghost = { ...ghostOf(found, tops), resources, others, letters, thinShare, onResize };
   const marks = useMemo(() => tileMarks(found.pod, found.nodes), [found.pod, found.nodes]);
-  // Default spreading counts zones from the second pod on. Grouping a few nodes by zone only then would make them change places.
-  const keepsOrder = !hasOwnRules || (isOwnSlide && hasOnlyDefaultZones(found));
-  const regions = hasRegions && (!keepsOrder || tiles) ? regionsOf(found, scene) : [];
+  const regions = hasRegions && (tiles || !keepsNodeOrder(found, hasOwnRules, isOwnSlide)) ? regionsOf(found, scene) : [];
   // A zone of one node says no more than that node's label, unless it has a count or a disk.
   const areZonesTelling = countsPods || Boolean(found.volumes?.length) || regions.length < scene.length;
   const zones =
