@@ -15,7 +15,8 @@ const isSlide = (screen: string) => screen.includes('-slide-');
 const isJoin = (screen: string, next: string) => demoOf(screen) !== demoOf(next) || isSlide(screen) !== isSlide(next);
 
 /** The pods of a cluster, in any of the views. */
-const podsOn = (page: Page) => page.locator('#panel-stage [data-identity], #panel-stage [data-testid=cluster-container], #panel-stage [data-testid^=stored-]');
+const podsOn = (page: Page) =>
+  page.locator('#panel-stage [data-identity], #panel-stage [data-testid=cluster-container], #panel-stage [data-testid^=stored-]');
 
 for (const [id, demos] of Object.entries(READY_LECTURES))
   test(`the lecture ${id} is given with either pair of keys, which lead back across each join`, async ({ page }) => {

@@ -8,7 +8,8 @@ import { useWorld, worker } from '#app/state/world.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import { hostDriver } from '#server/host-driver.ts';
 
-const placementsOf = ({ pods }: Model): readonly string[] => [...pods.values()].flatMap(({ key, node }) => (node ? `${key} on ${node}` : []));
+const placementsOf = ({ pods }: Model): readonly string[] =>
+  [...pods.values()].flatMap(({ key, node }) => (node ? `${key} on ${node}` : []));
 
 function lateness(model: Model, { start }: Chapter): readonly string[] {
   const isLate = 'position' in start ? model.position > start.position : model.nowUs > start.timeUs;

@@ -70,7 +70,10 @@ const LAYERS = {
     types: SIMULATOR,
   },
   'app/explainers': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/lessons', 'app/i18n'], types: SIMULATOR },
-  'app/lectures': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/lessons', 'app/explainers', 'app/i18n'], types: SIMULATOR },
+  'app/lectures': {
+    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/lessons', 'app/explainers', 'app/i18n'],
+    types: SIMULATOR,
+  },
   'app/marking': {
     values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/lessons', 'app/i18n'],
     types: SIMULATOR,

@@ -38,7 +38,9 @@ describe.each(READY_LECTURE_IDS)('the lecture %s', (id) => {
   });
 
   test('names only steps that its explainers have', () => {
-    const tooShort = Object.entries(SELECTIONS[id]).filter(([demo, { steps }]) => Math.max(...steps) > paragraphsOf(readExplainer(demo)).length);
+    const tooShort = Object.entries(SELECTIONS[id]).filter(
+      ([demo, { steps }]) => Math.max(...steps) > paragraphsOf(readExplainer(demo)).length,
+    );
     expect(tooShort).toEqual([]);
   });
 

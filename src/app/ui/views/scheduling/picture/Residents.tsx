@@ -49,11 +49,7 @@ function Absence({ scene: { node, rejection } }: { readonly scene: SceneNode }):
   if (selector === undefined || !lacksCountedPods(node) || (isSlide && !isReason)) return undefined;
 
   return (
-    <Note
-      className={styles['absent']}
-      anchor={neighboursAnchor(node.name)}
-      tone={isReason ? 'bad' : undefined}
-    >
+    <Note className={styles['absent']} anchor={neighboursAnchor(node.name)} tone={isReason ? 'bad' : undefined}>
       {others.length === 0 ? t('picture.noPodWith', { selector }) : t('picture.noMatchingPod')}
     </Note>
   );
