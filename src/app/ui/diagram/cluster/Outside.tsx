@@ -92,7 +92,7 @@ function OutsiderFigure({ outsider, placed, origin }: OutsiderProps): React.JSX.
 }
 
 /** Names the browser or the visitors above their window, and counts the visits that have failed. */
-function windowTitle(outsider: Outsider, landed: Landed, { request }: ClusterScene, t: ClusterText): readonly Text[] {
+function windowTitle(outsider: Outsider, landed: Landed, { request, backRowPx }: ClusterScene, t: ClusterText): readonly Text[] {
   const { rate = 0, failed = 0 } = landed.traffic ?? {};
   if (outsider.type !== 'visitors') {
     const isCurrent = request?.client === 'browser' && !request.isOutdated;
@@ -101,7 +101,8 @@ function windowTitle(outsider: Outsider, landed: Landed, { request }: ClusterSce
 
   const visitors = t('outsider.visitors', { rate: formatCount(outsider.traffic.rate) });
   const failures = t('outsider.failed', { number: formatCount(failed) });
-  return failed > 0 ? textOf('state', [`${visitors} · ${failures}`, failures], { tone: 'bad' }) : textOf('kind', visitors);
+  const forms = backRowPx === undefined ? [`${visitors} · ${failures}`, failures] : [failures];
+  return failed > 0 ? textOf('state', forms, { tone: 'bad' }) : textOf('kind', visitors);
 }
 
 function OutsiderWindow({ outsider, placed, origin, log }: OutsiderProps & { readonly log: VisitLog }): React.JSX.Element {

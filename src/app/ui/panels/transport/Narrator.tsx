@@ -101,8 +101,9 @@ function useVisibleFrame(): StoryFrame | undefined {
     lesson?.before.some((act) => 'input' in act && /^(?:link|componentStop)$/.test(act.input.type)),
   );
   const isWell = useWorld(isResponsive);
-  const isBetween = useShownStop((shown) => shown.isBetween);
-  if (!frame || !isWell || isBetween) return undefined;
+  // Under a question, the caption of the step before it would read as the answer.
+  const isSilent = useShownStop(({ isBetween, isAsking }) => isBetween || isAsking);
+  if (!frame || !isWell || isSilent) return undefined;
   const isSpoiler = hasHiddenFault && SPOILERS.has(frame.caption.params['why']);
   return isSpoiler ? { ...frame, caption: { ...frame.caption, code: 'workload_hiddenCause' } } : frame;
 }

@@ -77,11 +77,14 @@ function Verdict({
   const box = verdictLayoutOf(scene.tile, usePodsOn(node.name).length > 0, useIsOutcome()).verdict;
   const { part = 'pick', span } = useTurn() ?? {};
   const progress = useProgress(span);
+  const isSlide = useViewRules((rules) => rules.isSlide);
   const tile = scene.tileOf.get(node.name)?.box;
   if (!tile) return undefined;
   const { x, y } = inScene(box, tile, scene.nearness);
   const isChosen = node.name === decision.node && part === 'pick';
-  const hasText = part === 'pick' || result === 'rejected' || (part === 'score' && verdict.siblings.length > 0);
+  // A slide explains only the scores that differ for a reason that the picture does not show.
+  const explainsPick = part === 'pick' && (!isSlide || score === undefined);
+  const hasText = explainsPick || result === 'rejected' || (part !== 'filter' && verdict.siblings.length > 0);
   const isRoomRelevant = !verdict.rejection || verdict.rejection.plugin === 'NodeResourcesFit';
   const sign = result === 'rejected' ? '✕' : isChosen && '✓';
   return (
