@@ -126,6 +126,7 @@ export default {
     override: 'the pod’s {{field}}: [{{words}}]',
     earlier: 'still has the old {{tag}}',
     missing: 'missing',
+    visitors: 'Visitors get',
     idea: 'A build reuses cached layers, and a push or a pull sends only the missing ones.',
   },
   machines: {
@@ -133,6 +134,8 @@ export default {
     idea: 'Containers share the node’s kernel. Each virtual machine boots its own, which isolates better and costs more.',
     nothing: 'Nothing to compare yet',
     side: { containers: 'As containers', machines: 'As virtual machines' },
+    starts: 'starting',
+    runs: 'running',
     libraries: 'Libraries',
     guestSystem: 'Its own system',
     guestKernel: 'Its own kernel',

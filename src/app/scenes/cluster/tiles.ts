@@ -120,7 +120,9 @@ export const detailsOf = (tile: Tile): ClusterPodDetails | undefined => ('detail
 /** Splits a generated name into its workload and its end: `web-7867c9d5f-9dw7x` is `web` and `…9dw7x`. Other names stay whole. */
 export function nameParts({ name, namespace, workload, owner }: PodSummary): { readonly title: string; readonly id?: string } {
   const isGenerated = owner !== '' && !owner.startsWith('StatefulSet/') && !owner.startsWith('Node/');
-  return isGenerated ? { title: workload.slice(namespace.length + 1), id: `…${name.slice(-5)}` } : { title: name };
+  // A pod that its owner has adopted keeps the name that its author gave it.
+  const isAdopted = !name.includes('-');
+  return isGenerated && !isAdopted ? { title: workload.slice(namespace.length + 1), id: `…${name.slice(-5)}` } : { title: name };
 }
 
 /** Returns the name that is written at a tile. */

@@ -11,7 +11,7 @@ import type { Snapshots } from './snapshots.ts';
 const TRAVEL_MS = { wave: 850, apiStages: 1_800 };
 /** The sender lights up before its messages leave. The page also draws the step's caption and marks in this time. */
 const SAY_MS = 400;
-const HOLD_MS = { usual: 600, delivery: 1_500, withoutTravel: 1_100, unseen: 120, wait: 2_000, build: 3_000 };
+const HOLD_MS = { usual: 600, delivery: 1_500, withoutTravel: 1_100, unseen: 120, wait: 2_000, build: 4_000, boot: 6_000 };
 /** The messages arrive within this share of the time in which their caption is read. */
 const TRAVEL_SHARE = 0.7;
 /** A step that stays inside a closed node has little to show, and gets this share of its length. */
@@ -44,7 +44,15 @@ function isSeenIn(view: ViewId, { step, number, count = 0 }: StoryFrame): boolea
 /** An image's layers appear one after another, in the step that says that it has been built. */
 export const isBuild = (frame: StoryFrame | undefined): boolean => frame?.caption.code === 'machine_built';
 
-function holdMsOf(frame: StoryFrame, view: ViewId): number {
+/** The comparison with virtual machines lets both sides start in this step. */
+export const isStart = (frame: StoryFrame | undefined): boolean => frame?.caption.code === 'start' || frame?.caption.code === 'startMany';
+
+const comparesMachines = ({ subject }: Pacing): boolean =>
+  subject?.things.some((thing) => thing.type === 'part' && thing.kind === 'sharedKernel') === true;
+
+function holdMsOf(frame: StoryFrame, pacing: Pacing): number {
+  const { view = 'flow' } = pacing;
+  if (isStart(frame) && comparesMachines(pacing)) return HOLD_MS.boot;
   if (view === 'node' && isBuild(frame)) return HOLD_MS.build;
   if (frame.result) return 0;
   if (frame.step.wait) return HOLD_MS.wait;
@@ -67,7 +75,7 @@ function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing:
   const readingMs = isDwelt && !frame.result ? pacing.readingMs?.(frame) : undefined;
 
   const travelMs = view === 'flow' ? Math.min(travelMsOf(frame.step), (readingMs ?? Infinity) * TRAVEL_SHARE) : 0;
-  const holdMs = readingMs === undefined ? holdMsOf(frame, view) : 0;
+  const holdMs = readingMs === undefined ? holdMsOf(frame, pacing) : 0;
   const lengths = scaled(
     { sayMs: travelMs > 0 ? sayMsOf(frame.step) : 0, travelMs, holdMs },
     isPassed ? CLOSED_NODE_SHARE : isDwelt ? 1 : PASSING_SHARE,

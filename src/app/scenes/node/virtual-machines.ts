@@ -36,3 +36,14 @@ export function compareCosts(linux: LinuxSnapshot, workloads: readonly NodeWorkl
     },
   };
 }
+
+/** A guest's parts from the bottom up, each with the share of its boot after which it runs. */
+export const BOOT_SHARES = { virtualHardware: 0.05, guestKernel: 0.3, guestSystem: 0.65, libraries: 1 } as const;
+
+/** Returns a side's costs at some time after both sides were started. Memory and disk are counted once it runs. */
+export function costAt(cost: Cost, elapsedUs: number): Cost {
+  if (elapsedUs >= cost.startUs) return cost;
+
+  const hasGuestKernels = elapsedUs >= BOOT_SHARES.guestKernel * cost.startUs;
+  return { kernels: hasGuestKernels ? cost.kernels : 1, startUs: elapsedUs, memoryBytes: 0, diskBytes: 0 };
+}

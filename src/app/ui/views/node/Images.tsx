@@ -1,14 +1,13 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { FollowedImage, FollowedLayer, ImagesAnswer } from '#protocol/index.ts';
-import { currentFrame, useClock } from '#app/state/clock.ts';
 import { useWorld } from '#app/state/store.ts';
 import { fittedName, inLetters } from '#app/scenes/diagram/names.ts';
 import { nodeState } from '#app/scenes/diagram/pods.ts';
-import { shareOf } from '#app/scenes/motion/motion.ts';
-import { isBuild } from '#app/scenes/motion/story-cues.ts';
+import type { Span } from '#app/scenes/motion/motion.ts';
 import { imageNodes } from '#app/scenes/node/image-nodes.ts';
 import { formatBytes } from '#app/scenes/node/units.ts';
+import { useAnswer } from '../../actions/useAnswer.ts';
 import { useViewRules } from '../../actions/useViewRules.ts';
 import { Canvas } from '../../diagram/Canvas.tsx';
 import { Chip, Note, ObjectCard, Row } from '../../diagram/Card.tsx';
@@ -17,10 +16,12 @@ import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { Status } from '../../diagram/Name.tsx';
 import { Machine } from '../../diagram/Machine.tsx';
 import { NamedPod } from '../../diagram/NamedPod.tsx';
+import { VisitorWindow } from '../../diagram/VisitorWindow.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
 import { KindIcon } from '../../diagram/icons.tsx';
 import styles from './NodeView.module.css';
+import { useBuild } from './useBuild.ts';
 import { type LayerUnderWay, useImages } from './useImages.ts';
 import { useMachines } from './useMachines.ts';
 
@@ -29,6 +30,7 @@ const LABEL_LETTERS = 32;
 
 const FILE_LETTERS = 16;
 const OVERRIDE_LETTERS = 60;
+const WINDOW_WIDTH_PX = 180;
 
 type NamedLayer = Pick<FollowedLayer, 'id' | 'createdBy'> & { readonly isBase?: boolean };
 
@@ -38,15 +40,6 @@ function labelOf({ id, createdBy, isBase }: NamedLayer): string {
 
   const file = /^(?:COPY|ADD) (?:\S*\/)?(\w[\w.-]*) \S+$/.exec(createdBy)?.[1];
   return file && file.length <= FILE_LETTERS ? file : id.slice('sha256:'.length, 14);
-}
-
-/** Returns how many of an image's layers the build on the clock has made. */
-function useBuiltCount(count: number): number {
-  return useClock((clock) => {
-    const { cue } = currentFrame(clock) ?? {};
-    if (!cue || !isBuild(clock.motion?.steps[cue.step]?.frame)) return count;
-    return Math.floor(shareOf(clock.timeMs ?? 0, cue.startMs, cue.endMs) * (count + 1));
-  });
 }
 
 function Layer({ layer, isBuilt }: { readonly layer: FollowedLayer; readonly isBuilt: boolean }): React.JSX.Element {
@@ -84,7 +77,7 @@ function Copies({ layers, has, earlier = [] }: CopiesProps): React.ReactNode {
     <div className={styles['line']}>
       {(earlier.length > 0 ? layers.filter(has) : layers).map((layer) => (
         <Chip key={layer.id} tone="identity" title={has(layer) ? undefined : t('images.missing')} data-missing={!has(layer) || undefined}>
-          {labelOf(layer)} {has(layer) ? '✓' : '–'}
+          {labelOf(layer)} <span className={styles['mark']}>{has(layer) ? '✓' : '–'}</span>
         </Chip>
       ))}
       {earlier.map((layer) => (
@@ -121,6 +114,39 @@ function PullState({ image, node }: { readonly image: FollowedImage; readonly no
 
   const hasEarlier = image.earlierCopies.some((copy) => copy.node === node);
   return <Note>{hasEarlier ? t('images.earlier', { tag: image.name.split(':').at(-1) ?? '' }) : t('images.notPulled')}</Note>;
+}
+
+interface PullersProps {
+  readonly image: FollowedImage;
+  readonly nodes: readonly string[];
+  readonly pods: readonly string[];
+}
+
+function Pullers({ image, nodes, pods }: PullersProps): React.JSX.Element {
+  const summaries = useWorld(({ model }) => model.nodes);
+  const layers = image.layers.filter(({ hasFiles }) => hasFiles);
+  return (
+    <div className={styles['pullers']}>
+      {nodes.map((each) => (
+        <Machine
+          key={each}
+          name={each}
+          objectKey={`nodes//${each}`}
+          state={summaries.has(each) ? nodeState(summaries.get(each)) : 'bare'}
+          size="tile"
+          data-testid={`image-node-${each}`}
+          aside={<PullState image={image} node={each} />}
+        >
+          <Copies
+            layers={layers}
+            has={(layer) => layer.onNodes.includes(each)}
+            earlier={image.earlierCopies.find((copy) => copy.node === each)?.layers}
+          />
+          <PodsOn node={each} keys={pods} />
+        </Machine>
+      ))}
+    </div>
+  );
 }
 
 interface DockerfileProps extends Pick<ImagesAnswer, 'overrides'> {
@@ -170,14 +196,12 @@ function Dockerfile({ base, layers, overrides: { command, args } }: DockerfilePr
   );
 }
 
+const lineOf = ({ id, isBase }: FollowedLayer): string => `line ${isBase ? 'FROM' : id}`;
+
 function linksOf({ layers, isInRegistry, onNodes }: FollowedImage, nodes: readonly string[], isPortrait: boolean): readonly Link[] {
   const step = (from: string, to: string, isDone: boolean): Link => ({ from, to, end: 'arrow', state: isDone ? 'selected' : 'faint' });
   return [
-    ...(isPortrait ? [] : layers).map(({ id, isBase }): Link => ({
-      from: `line ${isBase ? 'FROM' : id}`,
-      to: `layer ${id}`,
-      route: 'across',
-    })),
+    ...(isPortrait ? [] : layers).map((layer): Link => ({ from: lineOf(layer), to: `layer ${layer.id}`, route: 'across' })),
     ...(isPortrait ? [step('Dockerfile', 'image', true)] : []),
     { ...step('image', 'registry', isInRegistry), label: 'push' },
     ...(isPortrait ? nodes.slice(0, 1) : nodes).map((node, i) => ({
@@ -197,6 +221,30 @@ function LayerToken({ move: { layer: id, node, span }, layers, pathOf }: LayerTo
   const layer = layers.find((each) => each.id === id);
   const path = node === undefined ? pathOf('image', 'registry') : pathOf('registry', `nodes//${node}`);
   return layer && path && <Token kind="value" text={labelOf(layer)} path={path} span={span} />;
+}
+
+interface BuildTokenProps extends Pick<LayerTokenProps, 'pathOf'> {
+  readonly layer: FollowedLayer;
+  readonly span: Span;
+}
+
+function BuildToken({ layer, span, pathOf }: BuildTokenProps): React.ReactNode {
+  const path = pathOf(lineOf(layer), `layer ${layer.id}`);
+  return path && <Token key={layer.id} kind="value" text={labelOf(layer)} path={path} span={span} />;
+}
+
+/** The page that the cluster's visitors get, if it has any. */
+function Visitors(): React.ReactNode {
+  const { t } = useTranslation('node');
+  const visitors = useAnswer({ type: 'traffic' })?.visitors.find(({ rate }) => rate > 0);
+  if (!visitors) return undefined;
+
+  return (
+    <div className={styles['visitors']}>
+      <Note>{t('images.visitors')}</Note>
+      <VisitorWindow log={visitors.log} size="compact" width={WINDOW_WIDTH_PX} />
+    </div>
+  );
 }
 
 interface ImagePickerProps {
@@ -227,20 +275,18 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
   const { t } = useTranslation('node');
   const isIllustration = useViewRules((rules) => rules.isIllustration);
   const nodes = imageNodes([node, ...useMachines().keys()]);
-  const summaries = useWorld(({ model }) => model.nodes);
   const isPortrait = usePortrait();
   const [chosen, choose] = useState('');
-  const { answer, underWay } = useImages(chosen, nodes);
+  const { answer: shown, underWay } = useImages(chosen, nodes);
+  const { answer, unbuilt, span } = useBuild(shown);
   const layers = answer?.image?.layers.filter(({ hasFiles }) => hasFiles) ?? [];
-  const built = layers.slice(0, useBuiltCount(layers.length));
+  const built = layers.filter((layer) => !unbuilt.includes(layer));
   if (!answer?.image) return answer && <EmptyState title={t('images.empty')} text={t('images.hint')} />;
   const { image, names } = answer;
-  const { name, build, isInRegistry, earlierCopies } = image;
+  const { name, build, isInRegistry } = image;
   const picker = !isIllustration && names.length > 1 && <ImagePicker names={names} name={name} choose={choose} />;
-  // The registry and the nodes are drawn as they compare with the finished image.
-  const isBuilding = built.length < layers.length;
-  const afterBuild = isBuilding ? HIDDEN : undefined;
-  const links = linksOf({ ...image, layers: built }, nodes, isPortrait).filter(({ end }) => !isBuilding || end !== 'arrow');
+  const making = span && unbuilt[0];
+  const links = linksOf({ ...image, layers: making ? [...built, making] : built }, nodes, isPortrait);
   return (
     <Canvas label={t('section.images')} className={styles['images']} mayEnlarge data-testid="image-path" data-identity={0}>
       {build && <Dockerfile base={build.base} layers={image.layers} overrides={answer.overrides} />}
@@ -257,7 +303,7 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
       </ObjectCard>
       <ObjectCard
         anchor="registry"
-        style={{ gridArea: 'registry', alignSelf: 'center', ...afterBuild }}
+        style={{ gridArea: 'registry', alignSelf: 'center' }}
         kind={t(isInRegistry ? 'images.inRegistry' : 'images.notPushed')}
         name={t('images.registry')}
         isAbsent={!isInRegistry}
@@ -265,28 +311,18 @@ export function Images({ node }: { readonly node: string }): React.ReactNode {
       >
         <Copies layers={layers} has={(layer) => layer.isInRegistry} />
       </ObjectCard>
-      <div className={styles['pullers']} style={afterBuild}>
-        {nodes.map((each) => (
-          <Machine
-            key={each}
-            name={each}
-            objectKey={`nodes//${each}`}
-            state={summaries.has(each) ? nodeState(summaries.get(each)) : 'bare'}
-            size="tile"
-            data-testid={`image-node-${each}`}
-            aside={<PullState image={image} node={each} />}
-          >
-            <Copies
-              layers={layers}
-              has={(layer) => layer.onNodes.includes(each)}
-              earlier={earlierCopies.find((copy) => copy.node === each)?.layers}
-            />
-            <PodsOn node={each} keys={answer.pods} />
-          </Machine>
-        ))}
-      </div>
+      <Pullers image={image} nodes={nodes} pods={answer.pods} />
+      <Visitors />
       {!isIllustration && <Note>{t('images.idea')}</Note>}
-      <Edges links={links}>{(pathOf) => underWay && <LayerToken move={underWay} layers={layers} pathOf={pathOf} />}</Edges>
+      <Edges links={links}>
+        {(pathOf) =>
+          making ? (
+            <BuildToken layer={making} span={span} pathOf={pathOf} />
+          ) : (
+            underWay && <LayerToken move={underWay} layers={layers} pathOf={pathOf} />
+          )
+        }
+      </Edges>
     </Canvas>
   );
 }

@@ -189,11 +189,13 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
   const { containers, version } = usePodContents(ghost.podKey ?? '');
   const blocks = blocksOf(scene, resource, top);
   const lacksRoom = scene.rejection?.plugin === 'NodeResourcesFit';
-  const hasGhost = (!scene.rejection || lacksRoom) && request > 0 && ghost.workload !== '';
+  // The outline would answer a question about whether the pod fits.
+  const isAsking = useViewRules((rules) => rules.isAsking);
+  const hasGhost = !isAsking && (!scene.rejection || lacksRoom) && request > 0 && ghost.workload !== '';
   // The outline is on its way to the node in the first step, and has not failed before it is there.
   const { event } = useTravellingViewStep() ?? {};
   const isTrying = event?.type === 'viewStep' && event.index === 1;
-  const isTooLarge = !isTrying && lacksRoom && request > free && scene.victims.length === 0;
+  const isTooLarge = !isAsking && !isTrying && lacksRoom && request > free && scene.victims.length === 0;
   const isChosen = scene.verdict === 'chosen';
   const percent = (amount: number): string => `${(100 * amount) / top}%`;
 
