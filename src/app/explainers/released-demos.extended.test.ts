@@ -43,7 +43,8 @@ const added = (now: Played, before: readonly PodSummary[]): readonly PodSummary[
   now.pods.filter((pod) => !kept(now, before).includes(pod));
 const addresses = (pods: readonly PodSummary[]): readonly string[] => pods.map(({ ip }) => ip).toSorted();
 const clusterIp = ({ get }: Played): string => get('service site -o jsonpath={.spec.clusterIP}');
-const restarts = (now: Played): string => now.get('pod web -o jsonpath={.status.containerStatuses[*].restartCount}');
+const siteIp = (pods: readonly PodSummary[]): string | undefined => pods.find(({ name }) => name === 'site')?.ip;
+const restarts = (now: Played): string => now.get('pod site -o jsonpath={.status.containerStatuses[*].restartCount}');
 
 type Reply = ReturnType<WorldHost['handle']>;
 function ask<Q extends Query>({ host }: Played, query: Q): Extract<Reply, { readonly type: Q['type'] }> {
@@ -118,9 +119,9 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     (now) => expect(field(now, 'replicasets', 'status.readyReplicas')).toEqual(['5']),
   ],
   scheduling: [
-    (now) => expect(decision(now, 'big')?.feasibleNodes).toBe(3),
-    (now) => expect([names(running(now.pods)), field(now, 'nodes', 'status.capacity.cpu')]).toEqual([['big'], ['4', '4', '4']]),
-    (now) => expect(nodeOf(now, 'medium')).not.toBe(nodeOf(now, 'big')),
+    (now) => expect(decision(now, 'site')?.feasibleNodes).toBe(3),
+    (now) => expect([names(running(now.pods)), field(now, 'nodes', 'status.capacity.cpu')]).toEqual([['site'], ['4', '4', '4']]),
+    (now) => expect(nodeOf(now, 'medium')).not.toBe(nodeOf(now, 'site')),
     threeSpread,
     (now) => expect(now.get('pod huge -o jsonpath={.status.phase}')).toBe('Pending'),
     (now) => expect(now.get('events')).toMatch(/FailedScheduling.*0\/3 nodes are available: 3 Insufficient cpu/),
@@ -218,18 +219,18 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
   ],
   containers: [
     (now) =>
-      expect(processes(now, 'web').map(({ name, pid, innerPid }) => `${name} ${innerPid} ${pid > 1}`)).toEqual([
+      expect(processes(now, 'site').map(({ name, pid, innerPid }) => `${name} ${innerPid} ${pid > 1}`)).toEqual([
         'pause 1 true',
-        'hello-app 1 true',
+        'http-echo 1 true',
         'sleep 1 true',
       ]),
     (now) => {
       const count = (type: keyof LinuxProcess['namespaces']): number =>
-        new Set(processes(now, 'web').map(({ namespaces }) => namespaces[type])).size;
+        new Set(processes(now, 'site').map(({ namespaces }) => namespaces[type])).size;
       expect((['mnt', 'pid', 'net', 'ipc', 'uts'] as const).map(count)).toEqual([3, 3, 1, 1, 1]);
     },
-    (now) => expect(processes(now, 'web').map(({ name }) => name)).toEqual(['pause', 'sleep', 'hello-app']),
-    (now) => expect(names(running(now.pods))).toEqual(['web']),
+    (now) => expect(processes(now, 'site').map(({ name }) => name)).toEqual(['pause', 'sleep', 'http-echo']),
+    (now) => expect(names(running(now.pods)).toSorted()).toEqual(['blog', 'site']),
     (now) => expect(cgroupOf(now, 'busy')?.cpuLimitMilli).toBe(500),
     (now) =>
       expect([nodeOf(now, 'busy'), cgroupOf(now, 'busy')]).toMatchObject([
@@ -255,12 +256,12 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
   scheduling: [
     (now) => [
       decision(now, 'medium')?.feasibleNodes === 3,
-      nodeOf(now, 'medium') === nodeOf(now, 'big'),
+      nodeOf(now, 'medium') === nodeOf(now, 'site'),
       decision(now, 'medium')?.feasibleNodes === 2,
     ],
     (now, before) => {
       const { node, feasibleNodes, tied } = decision(now, 'small') ?? {};
-      return [feasibleNodes === 3 && before.every((pod) => pod.node !== node), node === nodeOf(now, 'big'), tied !== 1];
+      return [feasibleNodes === 3 && before.every((pod) => pod.node !== node), node === nodeOf(now, 'site'), tied !== 1];
     },
     (now, before) => {
       const [huge] = added(now, before);
@@ -308,13 +309,13 @@ const VERDICTS: Readonly<Record<string, readonly Verdicts[]>> = {
   ],
   containers: [
     (now, before) => {
-      const isSameIp = now.pods[0]?.ip === before[0]?.ip;
+      const isSameIp = siteIp(now.pods) === siteIp(before);
       return [restarts(now) === '1 0' && isSameIp, !isSameIp, restarts(now) === '1 1'];
     },
     (now, before) => [
       !codes(now).includes('prepare'),
       restarts(now) === '1 0',
-      restarts(now) === '2 1' && now.pods[0]?.ip !== before[0]?.ip,
+      restarts(now) === '2 1' && siteIp(now.pods) !== siteIp(before),
     ],
     (now) => {
       const usedMilli = cgroupOf(now, 'busy')?.cpuMilli ?? 0;

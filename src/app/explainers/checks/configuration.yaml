@@ -1,97 +1,94 @@
 cases:
   - cluster: { nodes: 2 }
-    files: &shop
-      - name: shop.yaml
+    files: &game
+      - name: game.yaml
         text: |
           apiVersion: apps/v1
           kind: Deployment
           metadata:
-            name: shop
+            name: game
           spec:
             selector:
-              matchLabels: {app: shop}
+              matchLabels: {app: game}
             template:
               metadata:
-                labels: {app: shop}
+                labels: {app: game}
               spec:
                 containers:
-                  - name: shop
+                  - name: game
                     image: nginx:1.27
                     env:
-                      - name: PRICE
+                      - name: LIVES
                         valueFrom:
-                          configMapKeyRef: {name: prices, key: price}
+                          configMapKeyRef: {name: rules, key: lives}
     setup:
-      - run: kubectl create configmap prices --from-literal=price=10
-      - apply: shop.yaml
+      - run: kubectl create configmap rules --from-literal=lives=10
+      - apply: game.yaml
     situation:
-      en: The Deployment `shop` has one pod. Its environment variable `PRICE` comes from a ConfigMap, which says 10.
-      zh-CN: Deployment `shop` 有一个 Pod，它的环境变量 `PRICE` 来自一个 ConfigMap，值是 10。
+      en: A game’s one pod gets its variable `LIVES` from a ConfigMap.
+      zh-CN: 一个游戏只有一个 Pod，它的环境变量 `LIVES` 来自 ConfigMap。
     prediction:
       ask:
-        en: You change the ConfigMap to 20. Five minutes later you scale to two pods. Which prices do they have?
-        zh-CN: 你把 ConfigMap 改成 20，五分钟后扩到两个 Pod。它们的价格各是多少？
+        en: Someone deletes the ConfigMap. Then you scale to two pods. Which run?
+        zh-CN: 有人删掉了 ConfigMap，随后你扩到两个 Pod。哪些能运行？
       options:
-        - text: { en: Both of them have 20, zh-CN: 两个 Pod 的价格都是 20 }
+        - text: { en: Both of them, zh-CN: 两个都能 }
           because:
-            en: Neither the change nor the scaling restarts the old container.
-            zh-CN: 修改和扩容都不会重启旧容器。
-        - text: { en: 'One has 10, and one 20', zh-CN: 一个是 10，一个是 20 }
+            en: The new container has nowhere to get its value, and does not start.
+            zh-CN: 新容器无处取值，所以启动不了。
+        - text: { en: Only the old one, zh-CN: 只有旧的能 }
           right: true
           because:
-            en: The old container keeps 10. The new one reads the ConfigMap as it is now.
-            zh-CN: 旧容器还是 10，新容器读到的是 ConfigMap 现在的值。
-        - text: { en: Both of them still have 10, zh-CN: 两个 Pod 的价格都还是 10 }
+            en: It has its copy already.
+            zh-CN: 它早已拿到了自己的那一份。
+        - text: { en: Neither of the two, zh-CN: 两个都运行不了 }
           because:
-            en: The new pod is not a copy of the old one. It reads the ConfigMap itself.
-            zh-CN: 新 Pod 不是照着旧 Pod 复制的，它自己去读 ConfigMap。
+            en: Nothing that happens to a ConfigMap stops a running container.
+            zh-CN: ConfigMap 不管怎么变，都不会让运行中的容器停下。
     reasons:
-      - text: { en: A variable follows its ConfigMap after about a minute, zh-CN: 变量过一分钟左右就会跟上 ConfigMap }
+      - text: { en: A variable follows its ConfigMap after a minute, zh-CN: 变量过一分钟左右就会跟上 ConfigMap }
         because:
           en: Files from a ConfigMap do that. Variables do not.
           zh-CN: 来自 ConfigMap 的文件会这样，变量不会。
-      - text: { en: A variable is filled in when the Deployment is created, zh-CN: 变量的值是在创建 Deployment 时填入的 }
+      - text: { en: The Deployment keeps the value, zh-CN: Deployment 里存着这个值 }
         because:
           en: The Deployment only says where to find the value.
           zh-CN: Deployment 里只写了去哪里取值。
-      - text: { en: A change reaches the running pods one at a time, zh-CN: 改动会逐个传到运行中的 Pod }
+      - text: { en: A new pod copies an old one, zh-CN: 新 Pod 是照着旧 Pod 复制的 }
         because:
-          en: The old container would keep its 10, however long you waited.
-          zh-CN: 不管等多久，旧容器里都还是 10。
-      - text: { en: A variable is filled in when its container starts, zh-CN: 变量的值是在容器启动时填入的 }
+          en: Each pod is made from the template, and reads the ConfigMap itself.
+          zh-CN: 每个 Pod 都按模板创建，自己去读 ConfigMap。
+      - text: { en: A variable is set as its container starts, zh-CN: 变量的值是在容器启动时填入的 }
         right: true
         because:
-          en: So pods that started at different times can have different values.
-          zh-CN: 所以启动时间不同的 Pod，值可能不一样。
+          en: Only then is the ConfigMap needed.
+          zh-CN: 只有那时才需要 ConfigMap。
     do:
-      - run: kubectl patch configmap prices -p '{"data":{"price":"20"}}'
-      - run: sleep 300
-      - run: kubectl scale deployment shop --replicas=2
+      - run: kubectl delete configmap rules
+      - run: kubectl scale deployment game --replicas=2
     view: { name: cluster, layers: [settings], without: [lanes, versions] }
-    subject: [variable:PRICE]
+    subject: [pods/default/game-*]
     goal:
-      - objects: { kind: pods, count: 2, where: { status.phase: Running } }
-      - exec: { selector: app=shop, command: printenv PRICE, matches: '^[12]0$' }
-      - not: { exec: { selector: app=shop, command: printenv PRICE, equals: '10' } }
-      - not: { exec: { selector: app=shop, command: printenv PRICE, equals: '20' } }
+      - objects: { kind: deployment, name: game, where: { status.readyReplicas: 1 } }
+      - objects: { kind: pods, count: 1, where: { 'status.containerStatuses[0].state.waiting.reason': CreateContainerConfigError } }
     says:
-      en: The old pod still has 10, and the new pod has 20.
-      zh-CN: 旧 Pod 还是 10，新 Pod 是 20。
+      en: The old pod runs on, and the new one cannot start.
+      zh-CN: 旧 Pod 照常运行，新 Pod 启动不了。
 
   - cluster: { nodes: 2 }
-    files: *shop
+    files: *game
     setup:
-      - run: kubectl create configmap prices --from-literal=price=10
-      - apply: shop.yaml
-      - run: kubectl patch configmap prices -p '{"data":{"price":"20"}}'
+      - run: kubectl create configmap rules --from-literal=lives=10
+      - apply: game.yaml
+      - run: kubectl patch configmap rules -p '{"data":{"lives":"20"}}'
       - run: sleep 120
     situation:
-      en: A pod’s environment variable `PRICE` comes from a ConfigMap. The pod started when that said 10. Some minutes ago you changed the ConfigMap to 20.
-      zh-CN: 一个 Pod 的环境变量 `PRICE` 来自 ConfigMap。Pod 启动时，值是 10。几分钟前，你把 ConfigMap 改成了 20。
+      en: A game’s variable `LIVES` comes from a ConfigMap. That said 10 when the pod started, and now says 20.
+      zh-CN: 游戏的环境变量 `LIVES` 来自 ConfigMap。Pod 启动时值是 10，现在已经改成了 20。
     prediction:
       ask:
-        en: The program crashes, and the kubelet restarts it in the same pod. What is `PRICE` then?
-        zh-CN: 程序崩溃了，kubelet 在同一个 Pod 里重启了它。这时 `PRICE` 是多少？
+        en: The program crashes, and the kubelet restarts it in the same pod. What is `LIVES` then?
+        zh-CN: 程序崩溃了，kubelet 在同一个 Pod 里重启了它。这时 `LIVES` 是多少？
       options:
         - text: '10'
           because:
@@ -125,11 +122,11 @@ cases:
           en: The settings are kept outside the container, so a crash cannot harm them.
           zh-CN: 配置保存在容器之外，崩溃影响不到它们。
     do:
-      - fault: { type: containerKill, pod: $POD(shop), container: shop }
-      - run: kubectl exec deployment/shop -- printenv PRICE
+      - fault: { type: containerKill, pod: $POD(game), container: game }
+      - run: kubectl exec deployment/game -- printenv LIVES
     view: { name: cluster, layers: [settings], without: [lanes, versions] }
     output: true
-    subject: [variable:PRICE]
+    subject: [variable:LIVES]
     cause: restart
     goal:
       - objects: { kind: pods, count: 1, where: { 'status.containerStatuses[0].restartCount': 1 } }

@@ -4,14 +4,14 @@ cases:
       - run: kubectl run blog --image=nginx:1.27
       - run: kubectl run tool --image=busybox:1.36 -- sleep infinity
     situation:
-      en: Two pods run on one node, each with one container of yours. `blog` runs the web server nginx, and `tool` is for typing commands.
-      zh-CN: 一个节点上有两个 Pod，各有一个你写的容器。`blog` 运行 Web 服务器 nginx，`tool` 用来输入命令。
+      en: Two pods share a node. `blog` runs the web server nginx.
+      zh-CN: 一个节点上有两个 Pod，其中 `blog` 运行着 Web 服务器 nginx。
     prediction:
       ask:
-        en: Inside `tool`, you run `pkill -9 nginx`, which kills every process of that name. What happens to the web server?
-        zh-CN: 你在 `tool` 里运行 `pkill -9 nginx`，这条命令会杀死所有叫 nginx 的进程。Web 服务器会怎样？
+        en: Inside `tool`, you kill every process named nginx. What happens to the web server?
+        zh-CN: 你在 `tool` 里杀死所有叫 nginx 的进程。Web 服务器会怎样？
       options:
-        - text: { en: 'It is killed, and is restarted', zh-CN: 被杀死，然后重启 }
+        - text: { en: 'It is killed, and then restarted', zh-CN: 先被杀死，然后又被重启 }
           because:
             en: That would happen if you ran the command on the node itself.
             zh-CN: 在节点上直接运行这条命令，才会这样。
@@ -19,29 +19,29 @@ cases:
           because:
             en: The command cannot reach a process in another container.
             zh-CN: 这条命令碰不到别的容器里的进程。
-        - text: { en: 'It runs on, untouched', zh-CN: 照常运行，不受影响 }
+        - text: { en: 'It runs on, and notices nothing', zh-CN: 照常运行，不受影响 }
           right: true
           because:
-            en: The command finds no nginx, because `tool` sees only its own processes.
-            zh-CN: 命令找不到 nginx，因为 `tool` 只看得见自己的进程。
+            en: The command finds no nginx.
+            zh-CN: 命令找不到 nginx。
     reasons:
-      - text: { en: Each container runs on a separate kernel of its own, zh-CN: 每个容器都运行在自己独立的内核上 }
+      - text: { en: Each container has a kernel of its own, zh-CN: 每个容器都运行在自己独立的内核上 }
         because:
           en: That describes virtual machines. Containers share the node’s kernel.
           zh-CN: 那是虚拟机。容器共用节点的内核。
-      - text: { en: Containers that share a kernel see each other’s processes, zh-CN: 共用内核的容器能看到彼此的进程 }
+      - text: { en: Containers on one kernel see each other’s processes, zh-CN: 共用内核的容器能看到彼此的进程 }
         because:
           en: The node sees all processes, but a container sees only its own.
           zh-CN: 节点看得到所有进程，容器只看得到自己的。
-      - text: { en: 'A container is only a package of files, and fences nothing off', zh-CN: 容器只是一包文件，没有隔离作用 }
+      - text: { en: A container is only a package of files, zh-CN: 容器只是一包文件，没有隔离作用 }
         because:
           en: The package is the image. A running container is a process that is fenced off.
           zh-CN: 那包文件是镜像。运行中的容器是被隔开的进程。
-      - text: { en: The kernel shows each container only its own processes, zh-CN: 内核只让每个容器看到自己的进程 }
+      - text: { en: A container is shown only its own processes, zh-CN: 内核只让每个容器看到自己的进程 }
         right: true
         because:
-          en: The containers share one kernel, which gives each its own view of the machine.
-          zh-CN: 容器共用一个内核，而内核让每个容器看到的机器各不相同。
+          en: The shared kernel gives each its own view.
+          zh-CN: 共用的内核让每个容器看到的各不相同。
     do:
       - run: kubectl exec tool -- pkill -9 nginx
       - run: kubectl exec tool -- ps
@@ -57,14 +57,14 @@ cases:
 
   - cluster: { nodes: 1 }
     setup:
-      - run: kubectl run old --image=ubuntu:22.04 -- sleep infinity
+      - run: kubectl run old --image=ubuntu:22.04 --labels=app=report -- sh -c 'uname -r; sleep infinity'
     situation:
-      en: A program in a container of Ubuntu 22.04 complains that the kernel is too old. A colleague suggests the newer image Ubuntu 24.04, on the same node.
-      zh-CN: 一个程序在 Ubuntu 22.04 的容器里运行，提示内核太旧。同事建议在同一个节点上改用更新的 Ubuntu 24.04 镜像。
+      en: The pod `old` runs Ubuntu 22.04. A colleague wants a newer kernel, and suggests the image Ubuntu 24.04.
+      zh-CN: Pod `old` 运行的是 Ubuntu 22.04。同事想要更新的内核，建议改用 Ubuntu 24.04 镜像。
     prediction:
       ask:
-        en: You start a container of the newer image. Which kernel does it use?
-        zh-CN: 你用更新的镜像启动了一个容器。它用的是哪个内核？
+        en: You start it on the same node. Which kernel does it use?
+        zh-CN: 你在同一个节点上启动了这个镜像。它用的是哪个内核？
       options:
         - text: { en: The same old kernel as before, zh-CN: 还是原来那个旧内核 }
           right: true
@@ -98,16 +98,14 @@ cases:
           en: An image’s files stay inside its containers, and install nothing on the node.
           zh-CN: 镜像的文件只在它的容器里，不会往节点上装任何东西。
     do:
-      - run: kubectl run new --image=ubuntu:24.04 -- sleep infinity
-      - run: ssh node-1 uname -r
-      - run: kubectl exec new -- uname -r
-    view: { name: node, section: virtual-machines, select: nodes//node-1 }
+      - run: kubectl run new --image=ubuntu:24.04 --labels=app=report -- sh -c 'uname -r; sleep infinity'
+      - run: kubectl logs -l app=report --prefix
+    view: { name: cluster, without: [lanes], nodeDetails: [] }
     output: true
-    subject: [sharedKernel]
+    subject: [output]
     goal:
-      - ran: { command: exec new, output: { contains: deb13 } }
-      - output: { of: kubectl exec old -- uname -r, contains: deb13 }
+      - ran: { command: logs, output: { matches: '(?s)deb13.*deb13' } }
       - output: { of: ssh node-1 uname -r, contains: deb13 }
     says:
-      en: Both containers use the node’s one kernel, whatever their images.
-      zh-CN: 不管用什么镜像，两个容器用的都是节点的那一个内核。
+      en: Both print the same version, that of the node’s kernel.
+      zh-CN: 两个容器打印的版本相同，都是节点内核的版本。

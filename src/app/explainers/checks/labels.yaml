@@ -18,18 +18,18 @@ cases:
       - run: kubectl run bee --image=nginx:1.27 --labels=app=shop,env=prod,team=red
       - run: kubectl run cat --image=nginx:1.27 --labels=app=shop
     situation:
-      en: Three pods have the label `app=shop`. `ant` also has `env=prod`, and `bee` has both `env=prod` and `team=red`. `cat` has no other label.
-      zh-CN: 三个 Pod 都有标签 `app=shop`。`ant` 还有 `env=prod`，`bee` 还有 `env=prod` 和 `team=red`，`cat` 没有别的标签。
+      en: Three pods have `app=shop`. `ant` and `bee` also have `env=prod`, and `bee` has `team=red`.
+      zh-CN: 三个 Pod 都有 `app=shop`。`ant` 和 `bee` 还有 `env=prod`，`bee` 另有 `team=red`。
     prediction:
       ask:
-        en: You create a Service whose selector has `app=shop` and `env=prod`. Which pods does it find?
-        zh-CN: 你创建一个 Service，选择算符里写了 `app=shop` 和 `env=prod`。它会找到哪些 Pod？
+        en: A new Service selects `app=shop` and `env=prod`. Which pods does it find?
+        zh-CN: 新建的 Service 要求 `app=shop` 和 `env=prod`。它会找到哪些 Pod？
       options:
         - text: { en: ant and bee, zh-CN: ant 和 bee }
           right: true
           because:
-            en: Both have the two labels. The third label of `bee` does not matter.
-            zh-CN: 它们都有这两个标签，`bee` 多出的那个标签没有影响。
+            en: The third label of `bee` does not matter.
+            zh-CN: '`bee` 多出的那个标签没有影响。'
         - text: { en: Only ant, zh-CN: 只有 ant }
           because:
             en: '`bee` has both labels too. A pod may have more labels than the selector names.'
@@ -39,23 +39,23 @@ cases:
             en: '`cat` lacks `env=prod`, and one missing label is enough to be left out.'
             zh-CN: '`cat` 没有 `env=prod`，缺一个标签就不会被选中。'
     reasons:
-      - text: { en: A pod must have the selector’s labels and no others, zh-CN: Pod 的标签必须和选择算符完全一样 }
+      - text: { en: A pod needs exactly these labels, zh-CN: Pod 的标签必须和选择算符完全一样 }
         because:
           en: Extra labels do no harm, so several selectors can find the same pod.
           zh-CN: 多出的标签不碍事，所以同一个 Pod 能被多个选择算符选中。
-      - text: { en: A pod needs just one of the selector’s labels, zh-CN: 选择算符里的标签，Pod 有一个就行 }
+      - text: { en: A pod needs one of these labels, zh-CN: 选择算符里的标签，Pod 有一个就行 }
         because:
           en: All conditions must hold. A longer selector finds fewer pods, not more.
           zh-CN: 所有条件都要满足。选择算符越长，选中的 Pod 只会越少。
-      - text: { en: Only the last label in a selector counts, zh-CN: 选择算符里只有最后一个标签算数 }
+      - text: { en: Only a selector’s last label counts, zh-CN: 选择算符里只有最后一个标签算数 }
         because:
           en: All of them count. A pod with `env=prod` alone would be left out.
           zh-CN: 每个都算数。只有 `env=prod` 的 Pod 不会被选中。
-      - text: { en: A pod must have every label in the selector, zh-CN: 选择算符里的标签，Pod 必须都有 }
+      - text: { en: A pod needs at least these labels, zh-CN: 选择算符里的标签，Pod 必须都有 }
         right: true
         because:
-          en: Each label in a selector is a condition. Other labels are ignored.
-          zh-CN: 选择算符里的每个标签都是一个条件，其他标签一概不看。
+          en: Each is a condition.
+          zh-CN: 每个标签都是一个条件。
     do:
       - apply: service.yaml
     view: { name: apps, section: labels }
@@ -63,8 +63,8 @@ cases:
     goal:
       output: { of: "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^(ant bee|bee ant)$' }
     says:
-      en: The Service finds ant and bee, which have both labels.
-      zh-CN: Service 找到了 ant 和 bee，它们两个标签都有。
+      en: The Service finds ant and bee.
+      zh-CN: Service 找到了 ant 和 bee。
 
   - cluster: { nodes: 2 }
     files:
@@ -97,8 +97,8 @@ cases:
     setup:
       - apply: api.yaml
     situation:
-      en: Two pods have the labels `app=api` and `env=prod`. Their Deployment selects `app=api`. Their Service selects both `app=api` and `env=prod`.
-      zh-CN: 两个 Pod 都有标签 `app=api` 和 `env=prod`。它们的 Deployment 按 `app=api` 选择，Service 则要求同时有 `app=api` 和 `env=prod`。
+      en: A Deployment selects `app=api`. Its Service selects both `app=api` and `env=prod`. Both pods have both labels.
+      zh-CN: Deployment 按 `app=api` 选择，Service 则要求同时有 `app=api` 和 `env=prod`。两个 Pod 都带着这两个标签。
     prediction:
       ask:
         en: You change `env` to `test` on one pod. What happens to that pod?

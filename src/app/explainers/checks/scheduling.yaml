@@ -19,12 +19,12 @@ cases:
       - apply: idle.yaml
         replace: [{ from: 'name: ant', to: 'name: bee' }]
     situation:
-      en: Two nodes have almost 8 GiB of memory each. On each runs a pod that requests 6 GiB, but uses almost none.
-      zh-CN: 两个节点各有将近 8 GiB 内存。每个节点上有一个 Pod，请求了 6 GiB，实际几乎没用。
+      en: Two nodes have almost 8 GiB of memory each. On each, an idle pod requests 6 GiB.
+      zh-CN: 两个节点各有将近 8 GiB 内存，上面各有一个空闲的 Pod，请求了 6 GiB。
     prediction:
       ask:
-        en: You add the pod `cat`, which requests 3 GiB. What happens to it?
-        zh-CN: 你再添加一个 Pod `cat`，它请求 3 GiB。它会怎样？
+        en: The new pod `cat` requests 3 GiB. What happens to it?
+        zh-CN: 新的 Pod `cat` 请求 3 GiB。它会怎样？
       options:
         - text: { en: It runs on one of the nodes, zh-CN: 在其中一个节点上运行 }
           because:
@@ -34,26 +34,26 @@ cases:
           because:
             en: 4 GiB are left in all, but a pod must fit on one node.
             zh-CN: 总共是还剩 4 GiB，但 Pod 必须放得进一个节点。
-        - text: { en: It waits without a node, zh-CN: 分不到节点，一直等着 }
+        - text: { en: It has to wait without a node, zh-CN: 分不到节点，一直等着 }
           right: true
           because:
             en: Each node has only 2 GiB that nobody has requested.
             zh-CN: 每个节点都只剩 2 GiB 没被请求。
     reasons:
-      - text: { en: The scheduler measures how much memory is really in use, zh-CN: 调度器测量的是实际用掉了多少内存 }
+      - text: { en: The scheduler measures real use, zh-CN: 调度器测量的是实际用掉了多少内存 }
         because:
           en: It counts what pods have requested, because they may need it at any time.
           zh-CN: 它算的是 Pod 请求了多少，因为 Pod 随时可能用到。
-      - text: { en: A request must fit beside the other requests on one node, zh-CN: 请求值要和同一节点上已有的请求值加起来算 }
+      - text: { en: Requests are added up node by node, zh-CN: 请求值按节点分别累加 }
         right: true
         because:
-          en: The scheduler adds up requests, node by node. 6 and 3 are more than 8.
-          zh-CN: 调度器逐个节点累加请求值，6 加 3 超过了 8。
-      - text: { en: The scheduler adds up the free memory of the whole cluster, zh-CN: 调度器把整个集群的空闲内存加在一起算 }
+          en: 6 and 3 are more than 8.
+          zh-CN: 6 加 3 超过了 8。
+      - text: { en: Free memory is added up across the cluster, zh-CN: 调度器把整个集群的空闲内存加在一起算 }
         because:
           en: It tests each node alone, because a pod is never split.
           zh-CN: 它对每个节点单独判断，因为 Pod 从不拆开。
-      - text: { en: A node takes only one pod that requests memory, zh-CN: 一个节点只能放一个请求内存的 Pod }
+      - text: { en: A node takes one pod with a request, zh-CN: 一个节点只能放一个请求内存的 Pod }
         because:
           en: A node takes as many as fit. A request of 1 GiB would have found room.
           zh-CN: 放得下多少就放多少。如果只请求 1 GiB，就有位置。
@@ -66,8 +66,8 @@ cases:
       - objects: { kind: pods, count: 2, where: { status.phase: Running } }
       - objects: { kind: pod, name: cat, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     says:
-      en: No node has 3 GiB left to reserve, so cat waits.
-      zh-CN: 没有哪个节点还能预留 3 GiB，所以 cat 只能等着。
+      en: cat stays Pending.
+      zh-CN: cat 一直是 Pending。
 
   - cluster: { nodes: 2 }
     files:
@@ -90,8 +90,8 @@ cases:
       - apply: big.yaml
         replace: [{ from: 'name: bee', to: 'name: cat' }, { from: 'cpu: 3', to: 'cpu: 2' }]
     situation:
-      en: Two nodes have 4 CPUs each. The pods `ant` and `bee` request 3 each, and run on different nodes. The pod `cat` requests 2, and is waiting for a node.
-      zh-CN: 两个节点各有 4 个 CPU。Pod `ant` 和 `bee` 各请求 3 个，分别运行在两个节点上。Pod `cat` 请求 2 个，正在等节点。
+      en: '`ant` and `bee` each request 3 of their node’s 4 CPUs. `cat` requests 2, and waits for a node.'
+      zh-CN: '`ant` 和 `bee` 各请求了所在节点 4 个 CPU 中的 3 个。`cat` 请求 2 个，正在等节点。'
     prediction:
       ask:
         en: You delete `ant`, and do nothing else. What happens to `cat`?

@@ -5,114 +5,142 @@ wordings:
   en: [How does a Secret differ from a ConfigMap?, Why does my pod not see a changed ConfigMap?, Are Secrets encrypted?, How do I pass settings and passwords to a pod?, Why is a subPath mount not updated?]
   zh-CN: [ConfigMap 和 Secret 的区别, 修改 ConfigMap 后为什么不生效, ConfigMap 能热更新吗, Secret 有哪些使用方式, Secret 是加密的吗, 如何管理应用的配置和密码]
 answer:
-  en: Settings are stored apart from the program, and are handed to it as environment variables or as files. A ConfigMap holds ordinary ones, and a Secret confidential ones, which by default are only base64-encoded, not encrypted. Mounted files follow a change after a minute or so, but variables and `subPath` mounts need a new container.
-  zh-CN: 配置与程序分开存放，再以环境变量或文件的形式交给程序。ConfigMap 存放普通配置，Secret 存放敏感信息，但默认只做 base64 编码，并没有加密。修改之后，挂载的文件一分钟左右会更新，环境变量和 `subPath` 挂载则要等新容器启动。
+  en: Settings are stored apart from the program, and are handed to it as environment variables or as files. A ConfigMap holds ordinary ones, and a Secret confidential ones.
+  zh-CN: 配置与程序分开存放，再以环境变量或文件的形式交给程序。ConfigMap 存放普通配置，Secret 存放敏感信息。
 
 cluster:
   nodes: 1
 files:
-  - name: settings.yaml
+  - name: Dockerfile
+    text: |
+      FROM nginx:1.27
+      ENV PRICE=10
+      CMD ["sh", "/start.sh"]
+      COPY start.sh /
+      COPY index.html /
+  - name: index.html
+    text: |
+      <h1>Hello from my site</h1>
+      <p>Today: $PRICE</p>
+  - name: start.sh
+    text: |
+      envsubst '$PRICE' < /index.html > /usr/share/nginx/html/index.html
+      exec nginx -g 'daemon off;'
+  - name: prices.yaml
     text: |
       apiVersion: v1
       kind: ConfigMap
       metadata:
-        name: settings
+        name: site
       data:
-        theme: light
-  - name: web.yaml
+        PRICE: "12"
+  - name: site.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: web
+        name: site
       spec:
         selector:
-          matchLabels: {app: web}
+          matchLabels: {app: site}
         template:
           metadata:
-            labels: {app: web}
+            labels: {app: site}
           spec:
             containers:
-              - name: web
-                image: nginx:1.27
-                env:
-                  - name: THEME
-                    valueFrom:
-                      configMapKeyRef:
-                        name: settings
-                        key: theme
+              - name: site
+                image: student/site:v1
+                readinessProbe:
+                  httpGet: {path: /, port: 80}
+                lifecycle:
+                  preStop:
+                    sleep: {seconds: 2}
+  - name: service.yaml
+    text: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        type: NodePort
+        selector: {app: site}
+        ports:
+          - {port: 80, targetPort: 80, nodePort: 30080}
 setup:
-  - apply: settings.yaml
+  - run: docker build -t student/site:v1 .
+  - run: docker push student/site:v1
+  - apply: prices.yaml
+  - apply: site.yaml
+  - apply: service.yaml
+  - visitors: { service: site, rate: 2 }
 
 thumbnail: 3
 stops:
   - name: { en: As a variable, zh-CN: 作为环境变量 }
     text:
-      en: Your site’s words are written in its Deployment. Settings can also be kept in an object of their own, a **ConfigMap**, which many pods can share. Passwords go into a **Secret**. Our ConfigMap has [the key theme](#key-theme). When a pod starts, the value is copied into [an environment variable](#copy-THEME) for its program to read.
-      zh-CN: 你的网站显示的那句话，是直接写在 Deployment 里的。配置也可以单独放进一个对象，叫 **ConfigMap**，供多个 Pod 共用；密码则放进 **Secret**。我们的 ConfigMap 里有 [theme 这个键](#key-theme)。Pod 启动时，它的值被复制到[环境变量](#copy-THEME)里，供程序读取。
+      en: Your price, 10, is built into the image, so each change needs a new build. Better keep it in an object of its own, a **ConfigMap**, or a **Secret** if it were confidential. We tell the site to fill its environment variable `PRICE` from [this one](configmaps/default/site).
+      zh-CN: 价格 10 写死在镜像里，每次调价都得重新构建。更好的办法是把它单独放进一个对象，叫 **ConfigMap**（机密信息则用 **Secret**）。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。
     keywords: [env, configMapKeyRef, 环境变量]
     do:
-      - apply: web.yaml
+      - apply: site.yaml
+        replace:
+          - from: 'image: student/site:v1'
+            to: |-
+              image: student/site:v1
+                        envFrom:
+                          - configMapRef: {name: site}
     play: [start]
     view: &settings { name: cluster, layers: [settings], without: [lanes, versions] }
     cause: none
-    subject: [variable:THEME]
+    subject: [variable:PRICE]
     lines: |
-      env:
-        - name: THEME
-          valueFrom:
-            configMapKeyRef:
-              name: settings
-              key: theme
+      envFrom:
+        - configMapRef: {name: site}
     says:
-      en: The value is copied into a variable when the container starts.
-      zh-CN: 容器启动时，配置的值被复制到环境变量里。
+      en: The value is copied as a container starts. Visitors now get 12.
+      zh-CN: 容器启动时复制了这个值，访客看到的是 12。
     goal:
-      exec: { selector: app=web, command: printenv THEME, equals: light }
+      traffic: { service: site, page: { contains: 'Today: 12' } }
 
   - name: { en: As files, zh-CN: 作为文件 }
     text:
-      en: Many programs read files instead. So we also add [the ConfigMap](configmaps/default/settings) to the pod as a volume, [a folder](#copies:form=files) with one file for each key. With **subPath**, we add just [a single file](#copies:form=subPath). The new pod has the value three times.
-      zh-CN: 很多程序读的是配置文件。所以我们再把 [ConfigMap](configmaps/default/settings) 挂载为卷，它在容器里是[一个目录](#copies:form=files)，每个键对应一个文件。用 **subPath** 则可以只挂载[一个文件](#copies:form=subPath)。现在新 Pod 里有三份同样的值。
+      en: Many programs read files instead. So we also mount [the ConfigMap](configmaps/default/site) as a folder, and, with **subPath**, as a single file.
+      zh-CN: 很多程序读的是配置文件。所以我们再把 [ConfigMap](configmaps/default/site) 挂载成一个目录，并用 **subPath** 挂载成单个文件。
     aside:
       en: A volume hides whatever its folder held before. That is why a single file for `/etc` needs subPath.
       zh-CN: 挂载卷会遮住目录里原有的内容，所以只想往 `/etc` 里加一个文件时，要用 subPath。
     keywords: [subPath, volumeMounts, 挂载配置文件]
     do:
-      - apply: web.yaml
+      - apply: site.yaml
         replace:
-          - from: 'key: theme'
+          - from: 'sleep: {seconds: 2}'
             to: |-
-              key: theme
+              sleep: {seconds: 2}
                         volumeMounts:
                           - name: settings
                             mountPath: /config
                           - name: settings
-                            mountPath: /etc/theme
-                            subPath: theme
+                            mountPath: /etc/price
+                            subPath: PRICE
                     volumes:
                       - name: settings
-                        configMap: {name: settings}
+                        configMap: {name: site}
     view: *settings
     cause: none
     subject: [copies:files, copies:subPath]
     lines: |
-      volumeMounts:
-        - name: settings
-          mountPath: /config
-        - name: settings
-          mountPath: /etc/theme
-          subPath: theme
+      mountPath: /etc/price
+      subPath: PRICE
     says:
-      en: The same value is now a variable, a file in a folder, and a subPath file.
-      zh-CN: 同一个值现在有三份：环境变量、目录里的文件和 subPath 文件。
+      en: The new pod has the same value three times.
+      zh-CN: 同一个值在新 Pod 里有三份。
     goal:
-      exec: { selector: app=web, command: &copies 'echo $THEME $(cat /config/theme) $(cat /etc/theme)', equals: light light light }
+      exec: { selector: app=site, command: &copies 'echo $PRICE $(cat /config/PRICE) $(cat /etc/price)', equals: 12 12 12 }
 
   - name: { en: Change the value, zh-CN: 修改配置 }
     text:
-      en: We change [the value](#key-theme) to `dark`. After a minute or so the kubelet rewrites [the folder](#copies:form=files), though the program must still read it again. [The variable](#copy-THEME) and [the subPath file](#copies:form=subPath) stay `light`, because they were set when the container started.
-      zh-CN: 把[配置的值](#key-theme)改成 `dark`。大约一分钟后，kubelet 更新了[目录](#copies:form=files)，不过程序还得自己重新读取。[环境变量](#copy-THEME)和 [subPath 文件](#copies:form=subPath)在容器启动时就定下了，仍是 `light`。
+      en: The price goes up. We change [the value](#key-PRICE) to 20, and wait a minute.
+      zh-CN: 涨价了。我们把[配置的值](#key-PRICE)改成 20，再等一分钟。
     keywords: [hot reload, 热更新, 热加载]
     poll:
       question: { en: We change the ConfigMap. Which copies follow?, zh-CN: 修改 ConfigMap 后，哪几份会跟着变？ }
@@ -127,41 +155,41 @@ stops:
         - en: The variable and the subPath file are set when the container starts, and changing a ConfigMap does not restart it.
           zh-CN: 环境变量和 subPath 文件在容器启动时就定下了，而修改 ConfigMap 不会重启容器。
     do:
-      - { apply: settings.yaml, replace: [{ from: light, to: dark }] }
+      - { apply: prices.yaml, replace: [{ from: '"12"', to: '"20"' }] }
     play: [store]
     view: *settings
     cause: none
     subject: [copies:files]
     says:
-      en: Only the mounted folder follows. The variable and the subPath file keep the old value.
-      zh-CN: 只有挂载的目录更新了，环境变量和 subPath 文件还是旧值。
+      en: Only the folder follows. The site reads the variable, so visitors still get 12.
+      zh-CN: 只有目录更新了。网站读的是环境变量，所以访客看到的还是 12。
     goal: &onlyFolder
-      exec: { selector: app=web, command: *copies, equals: light dark light }
+      exec: { selector: app=site, command: *copies, equals: 12 20 12 }
 
   - name: { en: Getting the new value, zh-CN: 怎样让新值生效 }
     text:
-      en: Only a new container gets [the variable](#copy-THEME) and [the subPath file](#copies:form=subPath) afresh, and changing a ConfigMap restarts nothing. The Deployment can replace its pods for us, which is called a **rollout**. Here are two commands that people try.
-      zh-CN: 只有新启动的容器才会重新获取[环境变量](#copy-THEME)和 [subPath 文件](#copies:form=subPath)，而修改 ConfigMap 不会触发任何重启。可以让 Deployment 来替换 Pod，这叫**滚动更新**。试试两种常见的做法。
+      en: '[The variable](#copy-PRICE) needs a new container. Replacing a Deployment’s pods is called a **rollout**. Here are two commands that people try.'
+      zh-CN: '[环境变量](#copy-PRICE)要等新容器启动才会更新。替换 Deployment 的 Pod 叫**滚动更新**。试试两种常见的做法。'
     keywords: [kubectl rollout restart]
     label: { en: Restart it, zh-CN: 重启 Deployment }
     do:
-      - run: kubectl rollout restart deployment web
+      - run: kubectl rollout restart deployment site
     play: [createReplicaSet, launch]
     view: *settings
     cause: none
     output: true
     subject: [newPods]
     says:
-      en: The restart replaces the pod, and all three copies are now `dark`.
-      zh-CN: 重启换上了新 Pod，三份都变成了 `dark`。
+      en: A restart replaces the pod, and visitors get 20.
+      zh-CN: 重启换上了新 Pod，访客看到的是 20。
     goal:
-      exec: { selector: app=web, command: *copies, equals: dark dark dark }
+      exec: { selector: app=site, command: *copies, equals: 20 20 20 }
     choices:
       - label: { en: Apply it again, zh-CN: 再 apply 一次 }
         do:
-          - apply: web.yaml
+          - apply: site.yaml
         cause: none
-        subject: [variable:THEME, copies:subPath]
+        subject: [variable:PRICE, copies:subPath]
         says:
           en: The Deployment itself is unchanged, so the old pod stays, with its old values.
           zh-CN: Deployment 本身没有变化，旧 Pod 带着旧值继续运行。
@@ -169,25 +197,30 @@ stops:
 
   - name: { en: A Secret, zh-CN: Secret }
     text:
-      en: A password belongs in [a Secret](secrets/default/db), so that fewer people can be allowed to read it. We create one, and it reaches [a variable](#copy-PASSWORD) in the same way. [The value that kubectl prints](#chapter-output) looks scrambled, but that is only **base64**, an encoding that anyone can reverse.
-      zh-CN: 密码应该放进 [Secret](secrets/default/db)，这样就能单独限制谁可以读。我们创建一个，它进入[环境变量](#copy-PASSWORD)的方式是一样的。[kubectl 查到的值](#chapter-output)看着像密文，其实只是 **base64** 编码，谁都能还原。
+      en: A password belongs in a Secret, which fewer people may read. We give the site one in place of the files, and ask kubectl for its value, which is stored as **base64**.
+      zh-CN: 密码应该放进 Secret，这样就能限制谁可以读。我们去掉挂载的文件，给网站加一个 Secret，再用 kubectl 查它的值，这个值是以 **base64** 形式保存的。
     aside:
       en: The container gets the password as plain text. Protect a Secret by limiting who may read it, and by turning on encryption at rest, so that the cluster stores it encrypted.
       zh-CN: 容器拿到的密码是明文。要保护 Secret，得收紧读取权限，并开启静态加密，让集群把它加密后再保存。
     keywords: [base64, encryption at rest, 敏感信息]
     do:
       - run: kubectl create secret generic db --from-literal=PASSWORD=example
-      - run: kubectl set env deployment/web --from=secret/db
+      - apply: site.yaml
+        set:
+          Deployment/site:
+            spec.template.spec.containers[0].envFrom: [{ configMapRef: { name: site } }, { secretRef: { name: db } }]
+            spec.template.spec.containers[0].volumeMounts: null
+            spec.template.spec.volumes: null
       - run: kubectl get secret db --template '{{.data.PASSWORD}} decodes to {{base64decode .data.PASSWORD}}'
     view: *settings
     cause: none
     output: true
     subject: [secrets/default/db, variable:PASSWORD]
     says:
-      en: A Secret reaches the container like a ConfigMap. Base64 is not encryption.
-      zh-CN: Secret 进入容器的方式和 ConfigMap 一样，base64 并不是加密。
+      en: 'It arrives in the same way. It is only encoded, not encrypted: anyone can decode it.'
+      zh-CN: 它进入容器的方式一样。它只是编码过，并没有加密，谁都能还原。
     goal:
-      - exec: { selector: app=web, command: printenv PASSWORD, equals: example }
+      - exec: { selector: app=site, command: printenv PASSWORD, equals: example }
       - ran: { command: get secret, output: { equals: ZXhhbXBsZQ== decodes to example } }
 
 table:
@@ -209,5 +242,5 @@ quiz:
     - text: { en: Only the third, zh-CN: 只有第三个 }
       right: true
       because: { en: Each container copies the value when it starts., zh-CN: 每个容器都在自己启动时复制当时的值。 }
-lesson: settings
+lesson: site-settings
 docs: /docs/concepts/configuration/configmap/

@@ -8,25 +8,39 @@ wordings:
   en: [What is a container?, Containers versus VMs, How are containers isolated?, What are Linux namespaces?, Why do containers start so quickly?]
   zh-CN: [什么是容器, 容器和虚拟机的区别, 容器隔离的底层原理, 容器化部署有什么优点]
 answer:
-  en: 'A container is an ordinary program that is fenced off from the others, while a virtual machine is a whole computer made of software. A virtual machine boots its own kernel, but a container is a process on the host’s shared kernel: Linux namespaces limit what it sees, and cgroups what it uses. Containers therefore start faster and are smaller, but are less strongly isolated.'
-  zh-CN: 容器只是被隔离起来的普通程序，虚拟机则是用软件造出来的一整台计算机。虚拟机要启动自己的内核，容器则是共用宿主机内核的进程，由 Linux 命名空间限定它能看到什么，由 cgroup 限定它能用多少资源。所以容器启动更快、体积更小，但隔离性不如虚拟机。
+  en: A container is an ordinary program that is fenced off from the others, while a virtual machine is a whole computer made of software. Containers share one kernel, so they start faster but are less strongly isolated.
+  zh-CN: 容器只是被隔离起来的普通程序，虚拟机则是用软件造出来的一整台计算机。容器共用一个内核，所以启动更快，隔离性却不如虚拟机。
 
 cluster: { nodes: 1 }
 files:
-  - name: two-containers.yaml
+  - name: two-pods.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: web
+        name: site
+        labels: {app: site}
       spec:
         nodeName: node-1
         containers:
           - name: app
-            image: gcr.io/google-samples/hello-app:1.0
+            image: hashicorp/http-echo:1.0
+            env:
+              - name: ECHO_TEXT
+                value: Hello from my site
           - name: shell
             image: busybox:1.36
             command: [sleep, infinity]
+      ---
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: blog
+      spec:
+        nodeName: node-1
+        containers:
+          - name: blog
+            image: gcr.io/google-samples/hello-app:1.0
   - name: busy.yaml
     text: |
       apiVersion: v1
@@ -64,77 +78,70 @@ stops:
       en: Containers and virtual machines
       zh-CN: 容器与虚拟机
     text:
-      en: Your site runs in a container, and shares its node with other programs. Another way to keep programs apart is a **virtual machine**, a whole computer made of software. It must boot [its own copy](#guest-kernel) of the **kernel**, the core of an operating system. Containers just use [the kernel that is already running](#shared-kernel). Here is one pod, drawn both ways. Compare [the start times](#cost-startUs).
-      zh-CN: 你的网站运行在容器里，和别的程序共用一个节点。要把程序隔开，还有一种办法是**虚拟机**，也就是用软件造出来的整台计算机。它得[自己再启动一个](#guest-kernel)**内核**，即操作系统的核心。容器则直接使用[已经在运行的内核](#shared-kernel)。图中把同一个 Pod 按两种方式都画了出来，对比一下[启动时间](#cost-startUs)。
+      en: Your site must share a machine with someone’s blog. Each could get a **virtual machine**, with its own **kernel**, the core of an operating system. Or both use [the machine’s kernel](#shared-kernel), as containers. We start them both ways.
+      zh-CN: 你的网站要和别人的博客共用一台机器。可以给它们各开一台**虚拟机**，各用各的**内核**（操作系统的核心）；也可以作为容器运行，共用[这台机器的内核](#shared-kernel)。两种方式同时启动，比一比。
     aside:
       en: The program that makes virtual machines is called a hypervisor. The figures for the virtual machine are estimates.
       zh-CN: 用来造虚拟机的软件叫 Hypervisor。图中虚拟机的数字是估计值。
     note:
-      en: 'We look inside node-1 and start a pod with two containers. No machine boots: each container is an ordinary process on the node’s kernel. A virtual machine would need a kernel of its own.'
-      zh-CN: 我们进到 node-1 内部，启动一个有两个容器的 Pod。这里没有启动任何虚拟机：每个容器都只是节点内核上的普通进程。换成虚拟机，每台都要有自己的内核。
+      en: 'We look inside node-1 and start the site and a blog. No machine boots: each container is an ordinary process on the node’s kernel. A virtual machine would need a kernel of its own. Its figures are estimates.'
+      zh-CN: 我们进到 node-1 内部，启动网站和一个博客。这里没有启动任何虚拟机：每个容器都只是节点内核上的普通进程。换成虚拟机，每台都要有自己的内核。图中虚拟机的数字是估计值。
     do:
-      - apply: two-containers.yaml
-    play: [startMany]
+      - apply: two-pods.yaml
+    play: [start, startMany]
     subject: [sharedKernel]
     view: { name: node, section: virtual-machines, select: nodes//node-1 }
     says:
-      en: Containers share the node’s kernel. Each virtual machine would need its own.
-      zh-CN: 容器共用节点的内核，而每台虚拟机都要有自己的内核。
+      en: Containers start in seconds, because they boot no kernel of their own.
+      zh-CN: 容器不用启动自己的内核，几秒钟就运行起来了。
     goal:
-      objects: { kind: pods, count: 1, where: { 'status.conditions[type=Ready].status': 'True' } }
+      objects: { kind: pods, count: 2, where: { 'status.conditions[type=Ready].status': 'True' } }
     keywords: [hypervisor, VM, virtualisation, 虚拟化]
 
   - name:
       en: Linux namespaces
       zh-CN: Linux 命名空间
     text:
-      en: What keeps containers apart, then? The kernel gives each its own view of the machine, with **Linux namespaces**. A running program is a **process**, and has a number, its **PID**. We gave this pod two containers, app and shell, and Kubernetes added a helper, pause. [The process of app](#process-hello-app) is [number 1 in its container](#inner-pid). The machine, or host, sees every process, and gives it [another number](#host-pid).
-      zh-CN: 那容器靠什么隔离呢？内核用 **Linux 命名空间**让每个容器只看到机器的一部分。运行中的程序叫**进程**，它的编号叫 **PID**。我们给这个 Pod 写了 app 和 shell 两个容器，Kubernetes 又加了一个辅助的 pause。[app 的进程](#process-hello-app)在自己的容器里是 [1 号](#inner-pid)。所在的机器叫宿主机，它看得到所有进程，给的是[另一个编号](#host-pid)。
+      en: What keeps them apart, then? A running program is a **process**, and has a number, its **PID**. The kernel gives each container its own view, with **Linux namespaces**. We list the processes that [the site’s helper, shell](#sandbox-container:name=shell), can see.
+      zh-CN: 那靠什么把它们隔开呢？运行中的程序叫**进程**，它的编号叫 **PID**。内核用 **Linux 命名空间**让每个容器只看到机器的一部分。我们来看看[网站的辅助容器 shell](#sandbox-container:name=shell) 能看到哪些进程。
     aside:
       en: The containers of a pod share one network namespace, which is why they have one IP address. A small helper process, `pause`, holds it open.
       zh-CN: 同一个 Pod 里的容器共用一个网络命名空间，所以只有一个 IP 地址。这个命名空间由辅助进程 `pause` 持有。
     note:
       en: Namespaces decide what a process sees. Each container has its own mnt and pid namespaces, so its own files and process list, in which it is PID 1. The two share net, ipc and uts, so they have one IP address and one host name. A third process, pause, was started first and holds these shared namespaces.
       zh-CN: 命名空间决定进程能看到什么。每个容器有自己的 mnt 和 pid 命名空间，所以文件和进程列表各自独立，在容器里它就是 PID 1。两个容器共用 net、ipc 和 uts，所以 IP 和主机名相同。第三个进程 pause 最先启动，这些共用的命名空间由它持有。
-    subject: [innerPid]
+    label: { en: From inside, zh-CN: 从容器里看 }
+    do:
+      - run: kubectl exec site -c shell -- ps -o pid,comm
+    play: all
+    output: true
+    subject: [process:sleep]
     view: { name: cluster, layers: [process-ids], without: [lanes], nodeDetails: [] }
     unnamed: all
-    cause: none
     says:
-      en: Each container has its own processes and files. They share the network, and so one IP address.
-      zh-CN: 每个容器有自己的进程和文件。它们共用网络，所以只有一个 IP 地址。
+      en: shell sees only its own sleep, as PID 1, and our command ps.
+      zh-CN: shell 只看得到自己的 sleep（PID 1）和我们运行的 ps。
     goal:
-      objects: { kind: pod, name: web, where: { status.phase: Running, spec.shareProcessNamespace: false } }
-    label: { en: From both sides, zh-CN: 从两边看 }
+      ran: { command: ps, output: { matches: 'COMMAND\s+1 +sleep\s+\d+ +ps\s*$' } }
     choices:
-      - label: { en: From inside, zh-CN: 从容器里看 }
+      - label: { en: From the node, zh-CN: 从节点上看 }
         do:
-          - run: kubectl exec web -c shell -- ps -o pid,comm
-        output: true
-        subject: [process:sleep]
-        says:
-          en: The container named shell sees only its own sleep, as PID 1, and ps, our command that lists processes.
-          zh-CN: 名为 shell 的容器只看得到自己的 sleep（PID 1），以及我们用来列出进程的 ps。
-        goal:
-          ran: { command: ps, output: { matches: 'COMMAND\s+1 +sleep\s+\d+ +ps\s*$' } }
-      - label: { en: From the host, zh-CN: 从宿主机上看 }
-        do:
-          - run: ssh node-1 'ps -eo pid,comm | grep -E "kubelet|hello-app|sleep"'
+          - run: ssh node-1 'ps -eo pid,comm | grep -E "kubelet|http-echo|hello-app|sleep"'
         output: true
         subject: [hostPid]
         says:
-          en: The host lists the processes of both containers beside its own.
-          zh-CN: 在宿主机上，两个容器的进程和宿主机自己的进程列在一起。
+          en: The node, their host, sees them all, and gives them other numbers.
+          zh-CN: 节点是它们的宿主机，看得到所有进程，给的是另一套编号。
         goal:
-          ran: { command: grep, output: { matches: '(?s)kubelet.*hello-app.*sleep' } }
+          ran: { command: grep, output: { matches: '(?s)kubelet.*http-echo.*sleep' } }
 
   - name:
       en: Kill the app
       zh-CN: 杀死 app 的进程
     deeper: true
     text:
-      en: A host cannot list the processes inside a virtual machine, but a container’s process is one of its own. We kill `hello-app` from the host with an ordinary command, and [its container](#sandbox-container:name=app) [ends with it](#lanes). Kubernetes starts a new one. [The other container](#sandbox-container:name=shell) is not affected.
-      zh-CN: 宿主机列不出虚拟机里的进程，容器的进程却就是宿主机自己的进程。我们在宿主机上用一条普通命令杀死 `hello-app`，[它的容器](#sandbox-container:name=app)也[随之结束](#lanes)。Kubernetes 又启动了一个新容器。[另一个容器](#sandbox-container:name=shell)不受影响。
+      en: A host cannot list the processes inside a virtual machine, but a container’s process is one of its own. We kill `http-echo`, the program in [the container app](#sandbox-container:name=app), with an ordinary command on the host. Watch [the other container](#sandbox-container:name=shell) too.
+      zh-CN: 宿主机列不出虚拟机里的进程，容器的进程却就是宿主机自己的进程。我们在宿主机上用一条普通命令杀死[容器 app](#sandbox-container:name=app) 里的程序 `http-echo`。也留意[另一个容器](#sandbox-container:name=shell)。
     note:
       en: The host can kill it like any other process. The kubelet starts app again, with a new PID on the host. It joins the namespaces that pause still holds, so the IP address stays. shell runs on untouched.
       zh-CN: 在主机上可以像对待普通进程一样杀死它。kubelet 重新启动 app，它在主机上的 PID 变了。新进程加入 pause 仍然持有的命名空间，所以 IP 不变。shell 完全不受影响。
@@ -156,7 +163,7 @@ stops:
         - en: Each container has its own processes, so killing the process of app does not affect shell.
           zh-CN: 每个容器都有自己的进程，杀死 app 的进程不会影响 shell。
     do:
-      - run: ssh node-1 pkill -9 hello-app
+      - run: ssh node-1 pkill -9 http-echo
     play: [crash, restart]
     subject: [container:app]
     view: &inside { name: cluster, layers: [process-ids], nodeDetails: [] }
@@ -165,7 +172,7 @@ stops:
       en: Only app was restarted, as a new process. The pod keeps its IP address.
       zh-CN: 只有 app 重启了，换成了一个新进程。Pod 的 IP 不变。
     goal:
-      objects: { kind: pod, name: web, where: { 'status.containerStatuses[0].restartCount': 1, 'status.containerStatuses[1].restartCount': 0 } }
+      objects: { kind: pod, name: site, where: { 'status.containerStatuses[0].restartCount': 1, 'status.containerStatuses[1].restartCount': 0 } }
 
   - name:
       en: Kill pause
@@ -200,16 +207,16 @@ stops:
       en: The pod got a new pause process and a new IP address, and app and shell were restarted.
       zh-CN: Pod 换了新的 pause 进程和新的 IP，app 和 shell 都重启了。
     goal:
-      objects: { kind: pod, name: web, where: { 'status.containerStatuses[0].restartCount': 2, 'status.containerStatuses[1].restartCount': 1 } }
+      objects: { kind: pod, name: site, where: { 'status.containerStatuses[0].restartCount': 2, 'status.containerStatuses[1].restartCount': 1 } }
 
   - name:
       en: A CPU limit
       zh-CN: CPU 限制
     note:
-      en: We replace web with busy. Its cgroup decides what it may use, here 500m.
-      zh-CN: 我们把 web 换成 busy。它的 cgroup 决定它能用多少资源，这里是 500m。
+      en: We replace both pods with busy. Its cgroup decides what it may use, here 500m.
+      zh-CN: 我们把两个 Pod 换成 busy。它的 cgroup 决定它能用多少资源，这里是 500m。
     do:
-      - run: kubectl delete pod web
+      - run: kubectl delete pods site blog
       - apply: busy.yaml
     since: 2
     until: start
@@ -228,15 +235,15 @@ stops:
       zh-CN: 达到 CPU 限制
     deeper: true
     text:
-      en: A virtual machine has only the CPUs that it was given, but a process could take them all. So each container also gets a **cgroup**, the kernel’s meter of what it uses. A **resource limit** is the most that the meter allows. Our new pod `busy` wants two CPUs, and its limit is half of one, written `500m` for 500 thousandths. [Its cgroup](pods/default/busy) holds it at 50% of one CPU.
-      zh-CN: 虚拟机只能用分给它的 CPU，普通进程却可能把 CPU 全部占满。所以每个容器还有一个 **cgroup**，内核靠它统计用量。允许的最大用量叫**限制值**。新建的 Pod `busy` 想用两个 CPU，限制值却只有半个，写作 `500m`，即千分之五百。[它的 cgroup](pods/default/busy) 把用量压在了半个 CPU（50%）。
+      en: A process could take all of a node’s CPUs. So each container gets a **cgroup**, the kernel’s meter of what it uses, and a **resource limit** is the most that it allows. On the emptied node, [busy](pods/default/busy) wants two CPUs. Its limit is half of one, written `500m`.
+      zh-CN: 普通进程可能把节点的 CPU 全部占满。所以每个容器都有一个 **cgroup**，内核靠它统计用量，允许的最大用量叫**限制值**。清空节点后，我们运行的 [busy](pods/default/busy) 想用两个 CPU，限制值却只有半个，写作 `500m`。
     note:
       en: The pod busy wants two CPUs, and its cgroup allows half of one. The kernel gives it 50 ms of CPU time in every 100 ms, then makes it wait. It stays at the red line, even with CPUs to spare.
       zh-CN: Pod busy 想用两个 CPU，它的 cgroup 只允许半个。内核每 100 ms 只给它 50 ms 的 CPU 时间，用完就得等。即使节点还有空闲的 CPU，用量也停在表示限制值的红线处。
     poll:
       question:
-        en: On an idle node, a container is limited to half a CPU. What if it wants two?
-        zh-CN: 节点很空闲，但容器只准用半个 CPU。它想用两个，会怎样？
+        en: On an idle node, busy may use half a CPU, and wants two. What happens?
+        zh-CN: 节点很空闲，busy 只准用半个 CPU，却想用两个。它会怎样？
       options:
         - en: It is killed
           zh-CN: 被杀死
@@ -290,8 +297,8 @@ stops:
       en: At the memory limit
       zh-CN: 达到内存限制
     text:
-      en: One container must not take all of a node’s memory. So the kernel measures its use with a **cgroup**, and you can set a **memory limit**. A new pod, [greedy](pods/default/greedy), wants 200 MiB, and its limit is 100. [At the limit](#lanes), the kernel kills the container. The pod shows **OOMKilled**, for “out of memory”.
-      zh-CN: 不能让一个容器占光节点的内存。所以内核用 **cgroup** 统计它的用量，你可以给它设一个**内存限制值**。新建的 Pod [greedy](pods/default/greedy) 要用 200 MiB，限制值却只有 100 MiB。[一到限制值](#lanes)，内核就杀死了容器。Pod 显示 **OOMKilled**，意思是因内存不足被杀死。
+      en: A neighbour could take all the memory that your site needs. So the kernel meters each container with a **cgroup**. We try [greedy](pods/default/greedy) on the emptied node, with a **memory limit**. **OOMKilled** stands for “out of memory”.
+      zh-CN: 邻居可能占光你的网站要用的内存。所以内核用 **cgroup** 统计每个容器的用量。我们清空节点，运行设了**内存限制值**的 [greedy](pods/default/greedy)。**OOMKilled** 表示内存不足。
     aside:
       en: A CPU limit only slows a program down, because a process can wait for CPU time, but not for memory. One kernel enforces all these boundaries, so a flaw in it endangers every container on the machine.
       zh-CN: CPU 限制值只会让程序变慢，因为 CPU 时间不够可以等，内存不够却等不来。所有这些隔离都靠同一个内核来保证，内核一旦有漏洞，整台机器上的容器都有危险。
@@ -300,8 +307,8 @@ stops:
       zh-CN: 新建的 Pod greedy 要用 200 MiB，它的 cgroup 只允许 100 MiB。即使节点还有空闲的内存，内核也会直接杀死进程，容器显示 OOMKilled。总结：容器就是进程，命名空间管它能看到什么，cgroup 管它能用多少。
     poll:
       question:
-        en: On an idle node, a container is limited to 100 MiB (about 100 megabytes) of memory. What if it wants 200?
-        zh-CN: 节点很空闲，但容器最多只准用 100 MiB 内存。它想用 200 MiB，会怎样？
+        en: On an idle node, greedy may use 100 MiB, and wants more. What happens?
+        zh-CN: 节点很空闲，greedy 只准用 100 MiB 内存，却还想要更多。它会怎样？
       options:
         - en: It is killed
           zh-CN: 被杀死
@@ -320,8 +327,8 @@ stops:
     view: { name: cluster, layers: [memory-use] }
     unnamed: all
     says:
-      en: 'The kernel killed greedy at its 100 MiB limit: OOMKilled. Its cgroup is gone too.'
-      zh-CN: greedy 达到 100 MiB 的限制值，被内核杀死（OOMKilled），它的 cgroup 也已删除。
+      en: The kernel killed greedy at its limit of 100 MiB.
+      zh-CN: greedy 一到 100 MiB 的限制值，就被内核杀死了。
     goal:
       objects: { kind: pod, name: greedy, where: { 'status.containerStatuses[0].state.terminated.reason': OOMKilled } }
     lines: |
@@ -355,5 +362,5 @@ quiz:
       because:
         en: Namespaces change what a process sees, but not the kernel that runs it.
         zh-CN: 命名空间只改变进程看到的内容，换不了内核。
-lesson: containers-and-vms
+lesson: site-container
 docs: /docs/concepts/containers/

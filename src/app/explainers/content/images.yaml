@@ -5,48 +5,81 @@ wordings:
   en: [What is a container image?, What are image layers?, Which image pull policies are there?, How do command and args relate to ENTRYPOINT and CMD?, How does an image differ from a container?, Why does my pod still run the old image?]
   zh-CN: [镜像和容器的区别, 镜像为什么要分层, 镜像拉取策略有哪几种, CMD 和 ENTRYPOINT 的区别, command 和 args 怎样覆盖启动命令, 镜像更新了 Pod 为什么还是旧的]
 answer:
-  en: You pack the program with its files, upload the package, and each machine downloads and starts it. A build turns the Dockerfile into an image made of layers, and you push that to a registry. A node pulls the layers that it lacks, and runs the image as a container.
-  zh-CN: 把程序连同文件打成包，上传，再由各台机器下载并启动。Dockerfile 经过构建成为分层的镜像，再由你推送到镜像仓库。节点拉取自己缺少的层，然后把镜像作为容器运行起来。
+  en: You pack the program with its files, upload the package, and each machine downloads and starts it. The package is an image, and it travels through a registry.
+  zh-CN: 把程序连同文件打成包，上传，再由各台机器下载并启动。这个包就是镜像，靠镜像仓库中转。
 
 cluster: { nodes: 2 }
 files:
   - name: Dockerfile
     text: |
       FROM busybox:1.36
-      COPY about.txt /
-      COPY noodles.txt /menu.txt
-      ENTRYPOINT ["cat"]
-      CMD ["/menu.txt"]
-  - name: about.txt
+      COPY start.sh /
+      COPY open.html /www/index.html
+      ENTRYPOINT ["sh", "/start.sh"]
+      CMD ["/www"]
+  - name: start.sh
     text: |
-      Open every day
-  - name: noodles.txt
+      echo "Serving $1"
+      exec httpd -f -p 80 -h "$1"
+  - name: open.html
     text: |
-      Noodles
+      <h1>Hello from my site</h1>
+      <p>Open</p>
+  - name: service.yaml
+    text: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: site
+      spec:
+        type: NodePort
+        selector: {app: site}
+        ports:
+          - {port: 80, targetPort: 80, nodePort: 30080}
+  - name: old.yaml
+    text: |
+      apiVersion: v1
+      kind: Pod
+      metadata:
+        name: old
+        labels: {app: site}
+      spec:
+        nodeName: node-1
+        containers:
+          - name: site
+            image: hashicorp/http-echo:1.0
+            args: [-listen=:80]
+            env:
+              - name: ECHO_TEXT
+                value: Hello from my site
   - name: first.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: first
+        name: site
+        labels: {app: site}
       spec:
         nodeName: node-2
         restartPolicy: Never
+        terminationGracePeriodSeconds: 1
         containers:
-          - name: app
-            image: student/cafe:v1
+          - name: site
+            image: student/site:v1
   - name: second.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
         name: $KNOB(policy.pod)
+        labels: {app: site}
       spec:
         nodeName: $KNOB(node)
         restartPolicy: Never
+        terminationGracePeriodSeconds: 1
         containers:
-          - name: app
-            image: student/cafe:v1
+          - name: site
+            image: student/site:v1
             imagePullPolicy: $KNOB(policy)
   - name: third.yaml
     text: |
@@ -54,123 +87,131 @@ files:
       kind: Pod
       metadata:
         name: third$KNOB(command.suffix)$KNOB(args.suffix)
+        labels: {app: site}
       spec:
         nodeName: node-2
         restartPolicy: Never
+        terminationGracePeriodSeconds: 1
         containers:
-          - name: app
-            image: student/cafe:v1
+          - name: site
+            image: student/site:v1
             $KNOB(command.line)
             $KNOB(args.line)
+setup:
+  - apply: old.yaml
+  - apply: service.yaml
+  - visitors: { service: site, rate: 2 }
 
 thumbnail: 2
 stops:
   - name: { en: Build, zh-CN: 构建 }
     text:
-      en: So far you have run images that other people made. To make your own, you write a recipe, a **Dockerfile**, and build it. [Ours](#image-dockerfile) is for a program that prints a café’s menu. `FROM` names an image to start from, here the tiny Linux busybox. Each `COPY` adds a set of files to it. That makes [three such sets](#image-layer), called **layers**.
-      zh-CN: 到目前为止，你运行的都是别人做好的镜像。想自己做一个，就要写一份配方，叫 **Dockerfile**，再照着它构建。[这一份](#image-dockerfile)打包的程序会打印餐馆的菜单。`FROM` 指定从哪个现成的镜像开始，这里是微型 Linux 系统 busybox；每条 `COPY` 再加上一组文件。这样一共有[三组](#image-layer)，每一组叫一个**层**。
+      en: 'Visitors still get one line. To reach every container, your page must be in the image. A **Dockerfile** is [the recipe](#image-dockerfile): `FROM` names an image to start from, and each `COPY` adds files. We **build** it.'
+      zh-CN: 访客看到的还是那一句话。要让每个容器都有你的页面，就得把它放进镜像。**Dockerfile** 就是镜像的[配方](#image-dockerfile)：`FROM` 指定从哪个镜像开始，每条 `COPY` 加入一些文件。我们来**构建**它。
     keywords: [docker build, FROM, COPY, 镜像分层]
     do:
-      - run: docker build -t student/cafe:v1 .
+      - run: docker build -t student/site:v1 .
     play: [machine_built]
     view: &images { name: node, section: images }
     subject: [imageLayer]
     says:
-      en: The base and the two COPY lines have become the image’s three layers.
-      zh-CN: 基础镜像加上两条 COPY，构成了镜像的三个层。
+      en: The base and each COPY became a layer of the image.
+      zh-CN: 基础镜像和每条 COPY 各成了镜像的一层。
     goal:
-      output: { of: 'docker history student/cafe:v1', matches: '(?s)COPY noodles.*COPY about' }
+      output: { of: 'docker history student/site:v1', matches: '(?s)COPY open.*COPY start' }
 
   - name: { en: 'Push, pull and run', zh-CN: 推送、拉取、运行 }
     text:
-      en: How does the image reach the nodes? You upload, or **push**, it to [a server](#image-registry) called an **image registry**. Each node downloads, or **pulls**, it from there. We ask for a pod with our image on [node-2](#image-node-node-2). See what happens if we forget to push.
-      zh-CN: 镜像怎样到节点上去？先把它上传到[一台服务器](#image-registry)，即**镜像仓库**，这叫**推送**。各个节点再从那里下载，这叫**拉取**。我们让 [node-2](#image-node-node-2) 用这个镜像运行一个 Pod。也看看忘了推送会怎样。
+      en: No node has the image yet. We upload, or **push**, it to [a server](#image-registry), the **image registry**, and replace the site’s pod with one on [node-2](#image-node-node-2).
+      zh-CN: 节点上还没有这个镜像。我们把它上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再用 [node-2](#image-node-node-2) 上的新 Pod 换掉网站原来的 Pod。
     aside:
-      en: Even node-1, where we built the image, must pull it. Kubernetes once called Docker, but since version 1.24 it calls a container runtime such as containerd, which runs the same images and keeps its own copies. The layers are read-only, and the runtime gives each container a writable layer on top.
-      zh-CN: 镜像是在 node-1 上构建的，可就连它也得拉取。Kubernetes 以前调用的是 Docker，从 1.24 版起改为调用 containerd 等容器运行时：镜像仍然通用，但各存各的。镜像的各层都是只读的，运行时会在最上面给每个容器加一个可写层。
+      en: Kubernetes once called Docker, but since version 1.24 it calls a container runtime such as containerd, which runs the same images and keeps its own copies. The layers are read-only, and each container gets a writable layer on top.
+      zh-CN: Kubernetes 以前调用的是 Docker，从 1.24 版起改为调用 containerd 等容器运行时：镜像仍然通用，但各存各的。镜像的各层都是只读的，每个容器在最上面另有一个可写层。
     keywords: [docker push, writable layer]
     label: { en: Push first, zh-CN: 先推送 }
     do:
       - &push
-        run: docker push student/cafe:v1
+        run: docker push student/site:v1
       - apply: first.yaml
-      - run: kubectl logs first
+      - run: kubectl delete pod old
     play: [machine_pushed, pull]
     view: *images
-    output: true
     subject: [imagesOn:node-2]
     says:
-      en: node-2 pulled the three layers. The container printed its menu, Noodles, and ended.
-      zh-CN: node-2 拉取了三个层，容器打印出菜单 Noodles 后结束。
+      en: node-2 downloaded, or pulled, the layers. Visitors get your page.
+      zh-CN: node-2 下载（拉取）了各层，访客看到了你的页面。
     goal:
-      output: { of: kubectl logs first, equals: Noodles }
+      traffic: { service: site, page: { contains: Open } }
     choices:
       - label: { en: Forget to push, zh-CN: 忘了推送 }
         do:
           - apply: first.yaml
-          - run: kubectl logs first
         play: [pullFailed]
         subject: [registry]
         says:
           en: The registry does not have the image, so the pull fails and nothing starts.
           zh-CN: 仓库里没有这个镜像，拉取失败，容器无法启动。
         goal:
-          objects: { kind: pod, name: first, where: { 'status.containerStatuses[0].state.waiting.reason': { contains: ImagePull } } }
+          objects: { kind: pod, name: site, where: { 'status.containerStatuses[0].state.waiting.reason': { contains: ImagePull } } }
 
   - name: { en: Why layers?, zh-CN: 为什么要分层 }
     text:
-      en: 'Layers save work. We change the menu from Noodles to Dumplings, and build and push again. [The layers](#image-layer) before the change are reused, and only the last is new. We have also reused the **image tag** `v1`, the version in its name. That is a mistake: [node-2](#image-node-node-2) already has a `v1`, and keeps the old one. Give every build a new tag.'
-      zh-CN: 分层能省下很多工作。我们把菜单从 Noodles 改成 Dumplings，重新构建并推送。排在改动前面的[各层](#image-layer)直接复用，只有最后一层是新的。镜像名里表示版本的部分叫**镜像标签**，我们仍然沿用了 `v1`。这样做不好：[node-2](#image-node-node-2) 已经有一个 `v1`，会继续用旧的。每次构建都应该换一个镜像标签。
+      en: We swap the page for `sale.html`, and build and push again. The version in the name, the **image tag**, stays `v1`. Watch [the layers](#image-layer), and the visitors.
+      zh-CN: 我们把页面换成 `sale.html`，重新构建并推送。镜像名里表示版本的部分叫**镜像标签**，这次仍用 `v1`。留意[各层](#image-layer)，也留意访客。
     keywords: [build cache, 构建缓存]
     poll:
       question:
-        en: We change only the menu, which the last COPY adds, and push again. How many layers are uploaded?
-        zh-CN: 我们只改了最后一条 COPY 加入的菜单，再推送一次。要上传几层？
+        en: We change only the page. How many layers are built anew?
+        zh-CN: 只改了页面，要重新构建几层？
       options:
         - { en: All three, zh-CN: 三层都要 }
         - { en: Only one, zh-CN: 只要一层 }
         - { en: None, zh-CN: 一层也不用 }
       right: 1
       whyNot:
-        - en: The first two layers have not changed, and the registry already has them.
-          zh-CN: 前两层没有变，仓库里已经有了。
-        - en: The new menu makes a new layer, which the registry does not have yet.
-          zh-CN: 新菜单构成了新的一层，仓库里还没有。
+        - en: The first two layers have not changed, so they are reused.
+          zh-CN: 前两层没有变，直接复用。
+        - en: The new page needs a new layer.
+          zh-CN: 新页面需要新的一层。
     do:
-      - run: docker build -t student/cafe:v1 .
+      - run: docker build -t student/site:v1 .
         files:
-          - { name: dumplings.txt, text: "Dumplings\n" }
+          - name: sale.html
+            text: |
+              <h1>Hello from my site</h1>
+              <p>Sale</p>
           - name: Dockerfile
             text: |
               FROM busybox:1.36
-              COPY about.txt /
-              COPY dumplings.txt /menu.txt
-              ENTRYPOINT ["cat"]
-              CMD ["/menu.txt"]
+              COPY start.sh /
+              COPY sale.html /www/index.html
+              ENTRYPOINT ["sh", "/start.sh"]
+              CMD ["/www"]
       - *push
     play: [machine_built, machine_pushed]
     view: *images
     subject: [registry]
     says:
-      en: Only the last layer is new. The registry’s v1 says Dumplings, but node-2 still has the old v1.
-      zh-CN: 只有最后一层是新的。仓库里的 v1 已经换成 Dumplings，node-2 上还是旧的。
+      en: One layer is new, but node-2 keeps its old v1. Give each build a new tag.
+      zh-CN: 只有一层是新的，但 node-2 还在用旧的 v1。每次构建都应该换个镜像标签。
     goal:
-      - ran: { command: build, output: { matches: 'CACHED \[2/3\] COPY about.*\n => \[3/3\]' } }
+      - ran: { command: build, output: { matches: 'CACHED \[2/3\] COPY start.*\n => \[3/3\]' } }
       - ran: { command: push, output: { contains: already exists } }
+      - traffic: { service: site, page: { contains: Open } }
 
   - name: { en: The pull policy, zh-CN: 拉取策略 }
     deeper: true
     text:
-      en: Two images are now called `v1`. A pod’s **pull policy** decides whether its node asks [the registry](#image-registry) or trusts [its own copy](#image-node-node-2). The default is `IfNotPresent`, or `Always` if the tag is `latest` or missing. To avoid the doubt, give every build a new tag.
-      zh-CN: 现在 `v1` 有新旧两个。Pod 的**拉取策略**决定节点是去问[仓库](#image-registry)，还是直接用[本地的镜像](#image-node-node-2)。默认策略是 `IfNotPresent`；镜像标签是 `latest` 或者没写时，默认是 `Always`。想避免混淆，每次构建都应该换一个镜像标签。
+      en: Two images are now called `v1`. A pod’s **pull policy** decides whether its node asks [the registry](#image-registry) or trusts [its own copy](#image-node-node-2). The default is `IfNotPresent`, or `Always` if the tag is `latest` or missing. We replace the site’s pod.
+      zh-CN: 现在 `v1` 有新旧两个。Pod 的**拉取策略**决定节点是去问[仓库](#image-registry)，还是直接用[本地的镜像](#image-node-node-2)。默认策略是 `IfNotPresent`；镜像标签是 `latest` 或者没写时，默认是 `Always`。我们换掉网站的 Pod 试试。
     keywords: [imagePullPolicy, IfNotPresent, latest, ErrImageNeverPull, 镜像下载策略]
     poll:
       question:
-        en: What will a new pod of v1 print on node-2, by default?
-        zh-CN: 默认情况下，node-2 上新建的 v1 Pod 会打印什么？
+        en: What will a new pod of v1 serve on node-2, by default?
+        zh-CN: 默认情况下，node-2 上新建的 v1 Pod 会返回什么？
       options:
-        - { en: The old menu, zh-CN: 旧菜单 }
-        - { en: The new menu, zh-CN: 新菜单 }
+        - { en: The old page, zh-CN: 旧页面 }
+        - { en: The new page, zh-CN: 新页面 }
         - { en: An error about the tag, zh-CN: 镜像标签冲突的报错 }
       right: 0
       whyNot:
@@ -191,46 +232,44 @@ stops:
         options: [{ value: node-1, target: imagesOn:node-1 }, { value: node-2, target: imagesOn:node-2 }]
         start: node-2
     do:
-      - run: kubectl delete pod first
+      - run: kubectl delete pod site
       - apply: second.yaml
-      - run: kubectl logs $KNOB(policy.pod)
     play: [pull, start]
     view: *images
-    output: true
-    subject: [imagesOn:$KNOB(node), output]
+    subject: [imagesOn:$KNOB(node)]
     lines: 'imagePullPolicy: $KNOB(policy)'
     says:
-      en: The node already had a v1, so the pod printed the old menu, Noodles.
-      zh-CN: 节点上已经有 v1，所以 Pod 打印的还是旧菜单 Noodles。
+      en: The node already had a v1, so visitors still get the old page.
+      zh-CN: 节点上已经有 v1，所以访客看到的还是旧页面。
     goal:
-      output: { of: kubectl logs pull-if-not-present, equals: Noodles }
+      traffic: { service: site, page: { contains: Open } }
     measures:
-      menu: { output: kubectl logs $KNOB(policy.pod) }
+      page: { output: kubectl exec $KNOB(policy.pod) -- cat /www/index.html, match: '<p>(\w+)' }
     results:
-      - seen: { menu: null }
+      - seen: { page: null }
         says: { en: 'The runtime on $KNOB(node) has no v1 and may not pull it, so nothing starts.', zh-CN: $KNOB(node) 的容器运行时里没有 v1，又不允许拉取，容器无法启动。 }
-      - seen: { menu: Noodles }
-        says: { en: '$KNOB(node) used its old v1, which printed $SEEN(menu).', zh-CN: $KNOB(node) 用的是本地的旧 v1，打印出 $SEEN(menu)。 }
-      - says: { en: '$KNOB(node) pulled the new v1, which printed $SEEN(menu).', zh-CN: $KNOB(node) 拉取了新的 v1，打印出 $SEEN(menu)。 }
+      - seen: { page: Open }
+        says: { en: '$KNOB(node) used its old v1, whose page says $SEEN(page).', zh-CN: $KNOB(node) 用的是本地的旧 v1，页面上写着 $SEEN(page)。 }
+      - says: { en: '$KNOB(node) pulled the new v1, whose page says $SEEN(page).', zh-CN: $KNOB(node) 拉取了新的 v1，页面上写着 $SEEN(page)。 }
     turn:
-      ask: { en: get Dumplings without the policy Always., zh-CN: 不用 Always 策略，也让它打印出 Dumplings。 }
-      seen: { menu: Dumplings }
+      ask: { en: get the Sale page without the policy Always., zh-CN: 不用 Always 策略，也让访客看到 Sale。 }
+      seen: { page: Sale }
       goal:
         objects: { kind: pods, count: 1, where: { 'spec.containers[0].imagePullPolicy': { not: Always } } }
       parts:
-        menu: { en: 'prints Dumplings, now $SEEN(menu)', zh-CN: '打印 Dumplings，现在是 $SEEN(menu)' }
+        page: { en: 'says Sale, now $SEEN(page)', zh-CN: '显示 Sale，现在是 $SEEN(page)' }
         goal: { en: 'without Always', zh-CN: '不用 Always' }
       solution: { node: node-1 }
 
   - name: { en: Another command, zh-CN: 更换启动命令 }
     deeper: true
     text:
-      en: One image can do several jobs. In [the Dockerfile](#image-dockerfile), **ENTRYPOINT** is the program and **CMD** holds its default arguments, so our containers have run `cat /menu.txt`. A pod’s `args` replaces only `CMD`. Its `command`, despite the name, replaces `ENTRYPOINT`, and drops `CMD` too. We start a third pod, and read [what it prints](#chapter-output).
-      zh-CN: 同一个镜像可以做不同的事。在 [Dockerfile](#image-dockerfile) 里，**ENTRYPOINT** 是要运行的程序，**CMD** 是默认参数，所以前面的容器执行的都是 `cat /menu.txt`。Pod 的 `args` 只覆盖 `CMD`；`command` 虽然名字像 `CMD`，覆盖的却是 `ENTRYPOINT`，而且会让 `CMD` 一并失效。我们再启动一个 Pod，看看[它的输出](#chapter-output)。
+      en: In [the Dockerfile](#image-dockerfile), **ENTRYPOINT** is the program and **CMD** holds its default arguments, here the folder to serve. A pod can replace them, with `command` and `args`. We start such a pod in place of the site’s, and read [what it prints](#chapter-output).
+      zh-CN: 在 [Dockerfile](#image-dockerfile) 里，**ENTRYPOINT** 是要运行的程序，**CMD** 是默认参数，这里指网页所在的目录。Pod 可以用 `command` 和 `args` 覆盖它们。我们用这样一个 Pod 换掉网站的 Pod，看看[它的输出](#chapter-output)。
     keywords: [ENTRYPOINT, CMD, command, args]
     knobs:
       - { name: command, label: { en: Set command, zh-CN: 设置 command }, switch: { on: { line: 'command: [echo, Closed]', suffix: -with-command, program: instruction:ENTRYPOINT, arguments: instruction:CMD } }, start: 'off' }
-      - { name: args, label: { en: Set args, zh-CN: 设置 args }, switch: { on: { line: 'args: [/about.txt]', suffix: -with-args, arguments: instruction:CMD } }, start: 'on' }
+      - { name: args, label: { en: Set args, zh-CN: 设置 args }, switch: { on: { line: 'args: [/tmp]', suffix: -with-args, arguments: instruction:CMD } }, start: 'on' }
     do:
       - run: kubectl delete pod pull-if-not-present
       - apply: third.yaml
@@ -239,22 +278,22 @@ stops:
     output: true
     subject: [$KNOB(command.program), $KNOB(command.arguments), $KNOB(args.arguments), output]
     lines: |
-      image: student/cafe:v1
+      image: student/site:v1
       $KNOB(command.line)
       $KNOB(args.line)
     says:
-      en: args replaced only CMD, so the container ran cat /about.txt.
-      zh-CN: args 只覆盖了 CMD，容器执行的是 cat /about.txt。
+      en: args replaced only CMD, so start.sh serves /tmp, which has no page.
+      zh-CN: args 只覆盖了 CMD，start.sh 改用 /tmp 目录，那里没有页面。
     goal:
-      output: { of: kubectl logs third-with-args, equals: Open every day }
+      output: { of: kubectl logs third-with-args, contains: Serving /tmp }
     measures:
-      printed: { output: kubectl logs third$KNOB(command.suffix)$KNOB(args.suffix) }
+      printed: { output: kubectl logs third$KNOB(command.suffix)$KNOB(args.suffix), match: '^(.*)' }
     results:
-      - seen: { printed: Open every day }
-        says: { en: 'args replaced only CMD, so cat /about.txt printed “$SEEN(printed)”.', zh-CN: args 只覆盖了 CMD，cat /about.txt 打印出“$SEEN(printed)”。 }
-      - seen: { printed: Noodles }
-        says: { en: 'The old v1 on node-2 ran its own cat /menu.txt, and printed “$SEEN(printed)”.', zh-CN: node-2 上的旧 v1 执行自带的 cat /menu.txt，打印出“$SEEN(printed)”。 }
-      - says: { en: 'Neither cat nor /menu.txt was used. echo printed “$SEEN(printed)”.', zh-CN: cat 和 /menu.txt 都没有用上，echo 打印出“$SEEN(printed)”。 }
+      - seen: { printed: Serving /tmp }
+        says: { en: 'args replaced only CMD, so start.sh printed “$SEEN(printed)”.', zh-CN: args 只覆盖了 CMD，start.sh 打印出“$SEEN(printed)”。 }
+      - seen: { printed: Serving /www }
+        says: { en: 'The image’s own ENTRYPOINT and CMD printed “$SEEN(printed)”.', zh-CN: 镜像自带的 ENTRYPOINT 和 CMD 打印出“$SEEN(printed)”。 }
+      - says: { en: 'command replaced ENTRYPOINT and dropped CMD. echo printed “$SEEN(printed)”.', zh-CN: command 覆盖了 ENTRYPOINT，CMD 也随之失效，echo 打印出“$SEEN(printed)”。 }
 
 table:
   - [{ en: Pull policy, zh-CN: 拉取策略 }, { en: The node has the tag, zh-CN: 节点上已有 }, { en: It does not, zh-CN: 节点上没有 }]
@@ -281,5 +320,5 @@ quiz:
       because:
         en: Only command would replace ENTRYPOINT.
         zh-CN: 只有 command 才会覆盖 ENTRYPOINT。
-lesson: build-push-run
+lesson: site-image
 docs: /docs/concepts/containers/images/

@@ -5,8 +5,8 @@ wordings:
   en: [What are labels for?, How does a ReplicaSet differ from a ReplicationController?, What happens if I change a pod’s label?, How do labels and annotations differ?, How does a ReplicaSet know its pods?, What does the selector of a Deployment do?]
   zh-CN: [Label 有什么作用, ReplicaSet 和 ReplicationController 的区别, 修改 Pod 的标签会怎样, 标签和注解的区别, ReplicaSet 如何维持副本数, selector 和 labels 是什么关系]
 answer:
-  en: Things carry name tags, and whatever needs them asks for a tag, not for a name. A label is such a key and value, and Services and ReplicaSets find their pods with a selector. A pod must meet every condition of the selector, so changing one label can move it in or out.
-  zh-CN: 给东西贴上记号，要用时按记号去找，而不是按名字。标签就是这样的键值对，Service 和 ReplicaSet 都用选择算符找到自己的 Pod。Pod 必须满足选择算符的每个条件，所以改一个标签就可能让它加入或退出。
+  en: Things carry name tags, and whatever needs them asks for a tag, not for a name. A Service or a ReplicaSet takes every pod whose labels meet its selector.
+  zh-CN: 给东西贴上记号，要用时按记号去找，而不是按名字。只要 Pod 的标签符合选择算符，Service 或 ReplicaSet 就会选中它。
 
 cluster:
   nodes: 1
@@ -16,55 +16,72 @@ files:
       apiVersion: v1
       kind: Pod
       metadata:
-        name: apple
-        labels: {app: shop, env: prod}
+        name: site
+        labels: {app: site, env: prod}
       spec:
         containers:
-          - {name: web, image: nginx:1.27}
+          - name: web
+            image: hashicorp/http-echo:1.0
+            env:
+              - name: ECHO_TEXT
+                value: Hello from my site
       ---
       apiVersion: v1
       kind: Pod
       metadata:
-        name: berry
-        labels: {app: shop, env: test}
+        name: draft
+        labels: {app: site, env: test}
       spec:
         containers:
-          - {name: web, image: nginx:1.27}
+          - name: web
+            image: hashicorp/http-echo:1.0
+            env:
+              - name: ECHO_TEXT
+                value: TEST TEST TEST
       ---
       apiVersion: v1
       kind: Pod
       metadata:
-        name: cherry
+        name: blog
         labels: {app: blog, env: prod}
       spec:
         containers:
-          - {name: web, image: nginx:1.27}
+          - name: web
+            image: hashicorp/http-echo:1.0
+            env:
+              - name: ECHO_TEXT
+                value: A blog
   - name: service.yaml
     text: |
       apiVersion: v1
       kind: Service
       metadata:
-        name: shop
+        name: site
       spec:
-        selector: {app: shop}
+        type: NodePort
+        selector: {app: site}
         ports:
-          - port: 80
+          - {port: 80, targetPort: 5678, nodePort: 30080}
   - name: replicaset.yaml
     text: |
       apiVersion: apps/v1
       kind: ReplicaSet
       metadata:
-        name: shop
+        name: site
       spec:
         replicas: 3
         selector:
-          matchLabels: {app: shop}
+          matchLabels: {app: site}
         template:
           metadata:
-            labels: {app: shop}
+            labels: {app: site, env: prod}
           spec:
             containers:
-              - {name: web, image: nginx:1.27}
+              - name: web
+                image: hashicorp/http-echo:1.0
+                env:
+                  - name: ECHO_TEXT
+                    value: Hello from my site
   - name: others.yaml
     text: |
       apiVersion: apps/v1
@@ -106,65 +123,65 @@ thumbnail: 4
 stops:
   - name: { en: Pick pods by label, zh-CN: 按标签挑选 Pod }
     text:
-      en: 'Your site’s pods have one label, `app: site`. A pod can have many. [These three](pods/default/*) have two each: `app` says what they run, and `env` whether it is for real use or a test. A selector can have several conditions too. Change it below, and see which pods it picks.'
-      zh-CN: '你的网站的 Pod 只有 `app: site` 这一个标签，其实一个 Pod 可以有很多个。[这三个 Pod](pods/default/*) 各有两个：`app` 表示运行的是什么，`env` 表示是正式使用还是测试。选择算符也可以有多个条件。在下面改一改，看看选中了哪些 Pod。'
+      en: 'A colleague runs a test copy of your site, `draft`. [Each pod](pods/default/*) has two labels: `app` says what it runs, and `env` whether it is for real. Which pods does a selector pick?'
+      zh-CN: 同事运行了一份网站的测试版，叫 `draft`。[每个 Pod](pods/default/*) 都有两个标签：`app` 表示运行的是什么，`env` 表示正式还是测试。选择算符会选中哪些 Pod？
     keywords: [label selector, 标签选择器]
     knobs:
       - name: conditions
         label: { en: The selector asks for, zh-CN: 选择算符的条件 }
-        set: [app=shop, app=blog, env=prod, env=test]
-        start: app=shop
+        set: [app=site, app=blog, env=prod, env=test]
+        start: app=site
     do:
       - run: kubectl get pods --selector=$KNOB(conditions)
     view: &labels { name: apps, section: labels }
-    subject: [pods/default/apple, pods/default/berry]
+    subject: [pods/default/site, pods/default/draft]
     says:
-      en: Two pods have `app=shop`. Their other labels do not matter.
-      zh-CN: 两个 Pod 带有 `app=shop`，其余标签不影响结果。
+      en: '`app=site` picks the test copy too. Other labels do not matter.'
+      zh-CN: '`app=site` 把测试版也选中了，其余标签不影响结果。'
     goal:
-      ran: { command: get pods, output: { matches: '^NAME.*\napple.*\nberry.*$' } }
+      ran: { command: get pods, output: { matches: '^NAME.*\ndraft.*\nsite.*$' } }
     measures:
       names: { output: 'kubectl get pods "--selector=$KNOB(conditions)" -o jsonpath={.items[*].metadata.name}' }
     results:
       - seen: { names: null }
         says: { en: 'All conditions must hold, and no pod meets them all.', zh-CN: 所有条件必须同时满足，没有一个 Pod 做得到。 }
-      - seen: { names: apple berry cherry }
+      - seen: { names: blog draft site }
         says: { en: 'Without a condition, every pod is listed.', zh-CN: 不提条件，所有 Pod 都会列出来。 }
       - says: { en: 'It selects: $SEEN(names).', zh-CN: 选中的是：$SEEN(names)。 }
     turn:
-      ask: { en: select apple alone., zh-CN: 只选中 apple。 }
-      seen: { names: apple }
+      ask: { en: select site alone., zh-CN: 只选中 site。 }
+      seen: { names: site }
       parts:
-        names: { en: 'only apple is selected', zh-CN: '只选中 apple' }
-      solution: { conditions: 'app=shop,env=prod' }
+        names: { en: 'only site is selected', zh-CN: '只选中 site' }
+      solution: { conditions: 'app=site,env=prod' }
 
   - name: { en: A Service selects, zh-CN: Service 也靠标签 }
     text:
-      en: 'We add [a Service](services/default/shop), which names no pod. Its selector finds [apple](pods/default/apple) and [berry](pods/default/berry), and their addresses become its endpoints, the places to which it sends requests. If a selector matches no pod, there is no error. The Service just has no endpoints.'
-      zh-CN: '我们添加一个 [Service](services/default/shop)，里面没有写任何 Pod 的名字。它的选择算符找到了 [apple](pods/default/apple) 和 [berry](pods/default/berry)，两者的地址就成了它的端点，也就是请求的去处。选择算符一个 Pod 都没选中也不会报错，只是 Service 没有端点。'
+      en: We add [the site’s Service](services/default/site), which selects `app=site`, and let the visitors in. Watch their window.
+      zh-CN: 我们加上[网站的 Service](services/default/site)，它按 `app=site` 挑选 Pod，再让访客进来。留意访客的窗口。
     aside:
       en: '**Annotations** are keys and values too, but they hold notes for people and tools. Selectors ignore them.'
       zh-CN: '**注解**也是键值对，但只是给人和工具看的附加信息，不能用来挑选对象。'
     keywords: [annotation, 注解]
     do:
       - apply: service.yaml
-    play: [endpoints]
-    view: *labels
-    subject: [services/default/shop]
-    lines: 'selector: {app: shop}'
+      - visitors: { service: site, rate: 5 }
+    view: &cluster { name: cluster, layers: [labels, names], without: [lanes, versions] }
+    subject: [services/default/site, pods/default/draft]
+    lines: 'selector: {app: site}'
     says:
-      en: The Service names no pod. It sends requests to the ready pods that match.
-      zh-CN: Service 不指名任何 Pod，哪个就绪的 Pod 标签匹配，请求就发给谁。
+      en: The Service takes every pod that matches, so some visitors get the test copy.
+      zh-CN: 标签匹配的 Pod，Service 照单全收，所以有些访客看到了测试版。
     goal:
-      output: { of: &endpoints "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^(apple berry|berry apple)$' }
+      output: { of: &endpoints "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^(site draft|draft site)$' }
 
   - name: { en: A ReplicaSet counts, zh-CN: ReplicaSet 按标签清点 }
     text:
-      en: A ReplicaSet counts its pods with a selector too. We create [one that wants three](replicasets.apps/default/shop) with `app=shop`. Two such pods exist and have no owner, so it **adopts** them as its own, and makes only [one more](newPods). [The Service](services/default/shop) picks that one up too, without being told.
-      zh-CN: ReplicaSet 清点 Pod，靠的也是选择算符。我们创建[一个 ReplicaSet](replicasets.apps/default/shop)，要求三个带 `app=shop` 的 Pod。现成的两个还没有属主，就被它**收养**了，所以只需[再建一个](newPods)。[Service](services/default/shop) 不用任何改动，也选中了这个新 Pod。
+      en: A ReplicaSet counts its pods with a selector too. We create [one that wants three](replicasets.apps/default/site) with `app=site`.
+      zh-CN: ReplicaSet 清点 Pod，靠的也是选择算符。我们创建[一个 ReplicaSet](replicasets.apps/default/site)，要求三个带 `app=site` 的 Pod。
     keywords: [matchLabels, adoption]
     poll:
-      question: { en: We add a ReplicaSet that keeps three app=shop pods running. How many does it create?, zh-CN: 我们加一个 ReplicaSet，让它维持三个 app=shop 的 Pod。它会新建几个？ }
+      question: { en: A new ReplicaSet wants three app=site pods. How many does it make?, zh-CN: 新的 ReplicaSet 要三个 app=site 的 Pod。它会新建几个？ }
       options:
         - { en: Only one, zh-CN: 只建一个 }
         - { en: Three of its own, zh-CN: 自己另建三个 }
@@ -178,50 +195,50 @@ stops:
     do:
       - apply: replicaset.yaml
     play: [adoptAndCreate]
-    view: *labels
+    view: *cluster
     subject: [newPods]
     lines: |
       replicas: 3
       selector:
-        matchLabels: {app: shop}
+        matchLabels: {app: site}
     says:
-      en: The ReplicaSet adopted the two pods that match, and created only one.
-      zh-CN: ReplicaSet 收养了两个匹配的 Pod，只新建了一个。
+      en: It adopted both pods that match, even `draft`, and made only one.
+      zh-CN: 它收养了两个匹配的 Pod，连 `draft` 也在内，只新建了一个。
     goal:
       - &threeOwned
-        objects: { kind: pods, where: { 'metadata.ownerReferences[0].name': shop }, count: 3 }
+        objects: { kind: pods, where: { 'metadata.ownerReferences[0].name': site }, count: 3 }
       - objects: { kind: pods, count: 4 }
-      - output: { of: *endpoints, contains: shop- }
+      - output: { of: *endpoints, contains: site- }
 
   - name: { en: Change a label, zh-CN: 改一个标签 }
     text:
-      en: Change a pod’s label. The selectors are checked again at once, and [the ReplicaSet](replicasets.apps/default/shop) keeps its count at three. That is a handy way to take a faulty pod out of [the Service](services/default/shop) and examine it. It also means that a careless label can cost you a pod.
-      zh-CN: 改掉一个 Pod 的标签。选择算符会立刻重新匹配，[ReplicaSet](replicasets.apps/default/shop) 则把数量维持在三个。用这个办法，可以把有问题的 Pod 从 [Service](services/default/shop) 里摘出来慢慢排查；反过来，随手打错一个标签，也可能害得某个 Pod 被删。
+      en: Selectors are checked again at every change. We give [the test copy](pods/default/draft) another label. Watch [the Service](services/default/site), and count the pods.
+      zh-CN: 每次有变化，选择算符都会重新匹配。我们给[测试版](pods/default/draft)换一个标签。留意 [Service](services/default/site)，再数一数 Pod。
     keywords: [kubectl label, relabel]
     knobs:
       - name: pod
         label: { en: The pod (or click it), zh-CN: 哪个 Pod（也可以在视图中点击） }
         options:
-          - { value: apple, target: pods/default/apple }
-          - { value: berry, target: pods/default/berry }
-          - { value: cherry, target: pods/default/cherry }
-        start: apple
-      - { name: label, label: { en: Gets the label, zh-CN: 打上的标签 }, options: [app=debug, app=shop, env=dev], start: app=debug }
+          - { value: site, target: pods/default/site }
+          - { value: draft, target: pods/default/draft }
+          - { value: blog, target: pods/default/blog }
+        start: draft
+      - { name: label, label: { en: Gets the label, zh-CN: 打上的标签 }, options: [app=debug, app=site, env=dev], start: app=debug }
     do:
       - run: kubectl label pod $KNOB(pod) $KNOB(label) --overwrite
     play: [releaseAndReplace, deletePods]
-    view: *labels
+    view: *cluster
     subject: [pods/default/$KNOB(pod), newPods]
     says:
-      en: '`apple` still runs, but nothing selects it. The ReplicaSet has made a replacement.'
-      zh-CN: '`apple` 还在运行，但不再被选中，ReplicaSet 另外补了一个。'
+      en: '`draft` runs on without visitors, and the ReplicaSet has made a replacement.'
+      zh-CN: '`draft` 还在运行，但不再有访客，ReplicaSet 另外补了一个。'
     goal:
       - *threeOwned
-      - objects: { kind: pod, name: apple, where: { status.phase: Running, metadata.ownerReferences: { exists: false } } }
-      - not: { output: { of: *endpoints, contains: apple } }
+      - objects: { kind: pod, name: draft, where: { status.phase: Running, metadata.ownerReferences: { exists: false } } }
+      - traffic: { service: site, page: { lacks: TEST TEST } }
     results:
       - goal: &noneMade
-          objects: { kind: pods, where: { metadata.generateName: shop- }, count: 0 }
+          objects: { kind: pods, where: { metadata.generateName: site- }, count: 0 }
         says: { en: 'With $KNOB(pod), four pods matched, so the ReplicaSet deleted the one that it had made.', zh-CN: 算上 $KNOB(pod) 就有四个，于是 ReplicaSet 删掉了自己建的那个。 }
       - goal: { objects: { kind: pods, count: 5 } }
         says: { en: '$KNOB(pod) still runs, but nothing selects it. The ReplicaSet has made a replacement.', zh-CN: $KNOB(pod) 还在运行，但不再被选中，ReplicaSet 另外补了一个。 }
@@ -231,13 +248,13 @@ stops:
       goal: *noneMade
       parts:
         goal: { en: 'the ReplicaSet deletes a pod', zh-CN: 'ReplicaSet 删掉一个 Pod' }
-      solution: { pod: cherry, label: app=shop }
+      solution: { pod: blog, label: app=site }
 
   - name: { en: Sets of values, zh-CN: 基于集合的选择 }
     deeper: true
     text:
-      en: With [apple](pods/default/apple) moved out, can one controller select both its `app` label and [cherry’s](pods/default/cherry)? That takes a **set-based** selector, which allows several values. The ReplicaSet, added in Kubernetes 1.2, supports this. Its predecessor, the **ReplicationController**, allows only one value. We ask each for two pods. Today you would write a Deployment, which manages ReplicaSets for you.
-      zh-CN: '移出的 [apple](pods/default/apple) 和 [cherry](pods/default/cherry) 的 `app` 标签不同，还能按这个标签把它们交给同一个控制器吗？这需要**基于集合**的选择算符，它能列出多个可选的值。Kubernetes 1.2 引入的 ReplicaSet 支持这种写法，它的前身 **ReplicationController** 则做不到。我们让两者各维持两个 Pod 试试。如今一般直接写 Deployment，由它管理 ReplicaSet。'
+      en: Can one controller select both [draft](pods/default/draft) and [blog](pods/default/blog) by their `app` labels? That takes a **set-based** selector, which allows several values. A ReplicaSet has one. Its predecessor, the **ReplicationController**, does not. We ask each for two pods.
+      zh-CN: '[draft](pods/default/draft) 和 [blog](pods/default/blog) 的 `app` 标签不同，还能按这个标签把它们交给同一个控制器吗？这需要**基于集合**的选择算符，它能列出多个可选的值。ReplicaSet 支持这种写法，它的前身 **ReplicationController** 则不支持。我们让两者各维持两个 Pod 试试。'
     keywords: [RC, RS, ReplicationController, matchExpressions, equality-based, 副本控制器, 副本集]
     label: ReplicaSet
     do:
@@ -255,7 +272,7 @@ stops:
       en: The ReplicaSet accepts either value, so it adopts both pods and creates none.
       zh-CN: ReplicaSet 两个值都接受，于是收养了这两个 Pod，不必新建。
     goal:
-      objects: { kind: pods, selector: env=prod, where: { 'metadata.ownerReferences[0].name': others }, count: 2 }
+      objects: { kind: pods, selector: 'app in (blog,debug)', where: { 'metadata.ownerReferences[0].name': others }, count: 2 }
     choices:
       - label: ReplicationController
         do:
@@ -264,14 +281,14 @@ stops:
         subject: [replicationcontrollers/default/others]
         lines: 'selector: {app: blog}'
         says:
-          en: It can name only one value, so it misses `apple` and creates another pod.
-          zh-CN: 它只能写一个值，选不到 `apple`，只好再建一个 Pod。
+          en: It can name only one value, so it misses `draft` and creates another pod.
+          zh-CN: 它只能写一个值，选不到 `draft`，只好再建一个 Pod。
         goal:
           objects: { kind: pods, selector: app=blog, where: { 'metadata.ownerReferences[0].name': others }, count: 2 }
 
 table:
   - [{ en: Selector, zh-CN: 选择算符 }, { en: Tests, zh-CN: 条件 }, { en: Used by, zh-CN: 用于 }]
-  - [{ en: Equality, zh-CN: 等值 }, 'app: shop', 'Service, ReplicationController, ReplicaSet, Deployment']
+  - [{ en: Equality, zh-CN: 等值 }, 'app: site', 'Service, ReplicationController, ReplicaSet, Deployment']
   - [{ en: Set-based, zh-CN: 集合 }, 'In, NotIn, Exists, DoesNotExist', 'ReplicaSet, Deployment']
 
 quiz:
@@ -287,5 +304,5 @@ quiz:
     - text: { en: It leaves only the Service, zh-CN: 只退出 Service }
       right: true
       because: { en: 'Each selector is checked separately, and only the Service’s asks for `live`.', zh-CN: 两个选择算符互不相干，只有 Service 要求 `live`。 }
-lesson: ports-and-selectors
+lesson: site-labels
 docs: /docs/concepts/overview/working-with-objects/labels/

@@ -14,20 +14,23 @@ wordings:
     - 预选和优选是什么
     - 调度算法有哪些
 answer:
-  en: It rules out the machines that cannot run the program, gives the others points, and takes the best. The scheduler does this filtering and scoring for one waiting pod at a time, and gives the pod to the node with the highest total. It counts the resources that pods have requested, not what they use.
-  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。调度器每次为一个等待中的 Pod 做过滤和打分，最后把 Pod 分配给总分最高的节点。它依据的是各个 Pod 请求的资源，而不是实际用量。
+  en: It rules out the machines that cannot run the program, gives the others points, and takes the best. It counts what pods have requested, not what they use.
+  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。它依据的是各个 Pod 请求的资源，而不是实际用量。
 
 files:
-  - name: big.yaml
+  - name: site.yaml
     text: |
       apiVersion: v1
       kind: Pod
       metadata:
-        name: big
+        name: site
       spec:
         containers:
           - name: app
-            image: nginx:1.27
+            image: hashicorp/http-echo:1.0
+            env:
+              - name: ECHO_TEXT
+                value: Hello from my site
             resources:
               requests: {cpu: 3, memory: 2Gi}
   - name: medium.yaml
@@ -69,23 +72,23 @@ files:
 
 thumbnail: 2
 stops:
-  - name: { en: A big pod, zh-CN: 一个大 Pod }
+  - name: { en: Room for your site, zh-CN: 给网站留位置 }
     text:
-      en: You have a big program, and three nodes. Which should run it? The scheduler goes by the pod’s **resource request**, the CPU and memory to reserve for it. [The pod big](#decision-pod) requests 3 CPUs. [All three nodes](nodes//*) have 4 and are empty, so they tie, and one is picked at random.
-      zh-CN: 你有一个大程序和三个节点，该让哪个来运行？调度器看的是 Pod 的**资源请求**，也就是要为它预留多少 CPU 和内存。[big](#decision-pod) 请求 3 个 CPU，而[三个节点](nodes//*)都空着，各有 4 个，不分高下，于是随机选一个。
+      en: On a busy day, your site needs CPUs of its own. A **resource request** reserves CPU and memory for a pod. [Your site](#decision-pod) requests 3 CPUs, and [each node](nodes//*) has 4.
+      zh-CN: 生意忙的时候，网站需要有专属的 CPU。**资源请求**就是为 Pod 预留的 CPU 和内存。[你的网站](#decision-pod)请求 3 个 CPU，[每个节点](nodes//*)各有 4 个。
     note:
-      en: 'We have three nodes with 4 CPUs each. The pod big requests 3 CPUs, so any node could take it. A request is a reservation: the scheduler counts it in full, even though this nginx is idle.'
-      zh-CN: 集群有三个节点，各有 4 个 CPU。Pod big 请求 3 个 CPU，任何节点都放得下。资源请求是一种预留：即使这个 nginx 很空闲，调度器也按全额计算。
+      en: 'We have three nodes with 4 CPUs each. The pod site requests 3 CPUs, so any node could take it. A request is a reservation: the scheduler counts it in full, even though the site is idle.'
+      zh-CN: 集群有三个节点，各有 4 个 CPU。Pod site 请求 3 个 CPU，任何节点都放得下。资源请求是一种预留：即使网站很空闲，调度器也按全额计算。
     do:
-      - apply: big.yaml
+      - apply: site.yaml
     until: schedule
-    view: { name: scheduling, select: pods/default/big }
+    view: { name: scheduling, select: pods/default/site }
     subject: [podToPlace]
     says:
-      en: big requests 3 CPUs. Every node has room and the same score, so one is picked at random.
-      zh-CN: big 请求 3 个 CPU。三个节点都放得下，得分也相同，于是随机选一个。
+      en: All nodes have room and score the same, so one is picked at random.
+      zh-CN: 三个节点都放得下，得分也相同，于是随机选一个。
     goal:
-      objects: { kind: pod, name: big, where: { 'spec.containers[0].resources.requests.cpu': '3' } }
+      objects: { kind: pod, name: site, where: { 'spec.containers[0].resources.requests.cpu': '3' } }
     lines: |
       resources:
         requests: {cpu: 3, memory: 2Gi}
@@ -96,27 +99,27 @@ stops:
       zh-CN: 调度器累加的是资源请求，并不测量 Pod 的实际用量。
     play: [ bind ]
     view: { name: flow }
-    subject: [ pods/default/big ]
+    subject: [ pods/default/site ]
     says:
-      en: big runs on node-2, the node that the scheduler picked.
-      zh-CN: big 在调度器选中的 node-2 上运行起来了。
+      en: site runs on node-3, the node that the scheduler picked.
+      zh-CN: site 在调度器选中的 node-3 上运行起来了。
     goal:
-      objects: { kind: pod, name: big, where: { spec.nodeName: node-2 } }
+      objects: { kind: pod, name: site, where: { spec.nodeName: node-3 } }
 
   - name: { en: 'First, filter', zh-CN: 第一步：过滤 }
     text:
-      en: The scheduler first asks of each node whether the pod can run there at all. This is **filtering**. [The pod medium](#decision-pod) requests 2 CPUs. `big` is idle, but it has reserved 3 of the 4 on [node-2](nodes//node-2), so that node is ruled out.
-      zh-CN: 调度器先逐个判断节点能不能运行这个 Pod，这一步叫**过滤**。[medium](#decision-pod) 请求 2 个 CPU。`big` 虽然闲着，却已占下 [node-2](nodes//node-2) 四个 CPU 中的三个，所以这个节点被排除了。
+      en: Other pods want room too. [The pod medium](#decision-pod) requests 2 CPUs. First the scheduler rules out the nodes that cannot run it, which is called **filtering**.
+      zh-CN: 别的 Pod 也要位置。[medium](#decision-pod) 请求 2 个 CPU。调度器先排除不能运行它的节点，这一步叫**过滤**。
     aside:
       en: Other filters check a node’s labels, ports and disks, and its taints, which are marks that keep pods away. Before Kubernetes 1.23, filters could be configured as “predicates”, and scores as “priorities”.
       zh-CN: 节点的标签、端口、磁盘和污点（让 Pod 避开该节点的标记）也都在这一步检查。过滤旧称“预选”，打分旧称“优选”，这两个名字来自 Kubernetes 1.23 移除的一种配置方式。
     note:
-      en: big runs on node-2. Filters answer yes or no for each node. node-2 is rejected for insufficient CPU, and the other two remain. The scheduler adds up requests, and does not measure what the pods really use.
-      zh-CN: big 运行在 node-2 上。过滤对每个节点只回答“行”或“不行”。node-2 因 CPU 不足被排除，剩下两个。调度器累加的是资源请求，并不测量 Pod 的实际用量。
+      en: site runs on node-3. Filters answer yes or no for each node. node-3 is rejected for insufficient CPU, and the other two remain. The scheduler adds up requests, and does not measure what the pods really use.
+      zh-CN: site 运行在 node-3 上。过滤对每个节点只回答“行”或“不行”。node-3 因 CPU 不足被排除，剩下两个。调度器累加的是资源请求，并不测量 Pod 的实际用量。
     poll:
       question:
-        en: big requests 3 of 4 CPUs, but idles. Can medium (2 CPUs) join it?
-        zh-CN: big 请求了 3 个 CPU 却很空闲，它的节点放得下 2 个 CPU 的 medium 吗？
+        en: site reserves 3 of 4 CPUs, but idles. Can medium (2) join it?
+        zh-CN: site 预留了 4 个 CPU 中的 3 个，却很空闲。那里放得下要 2 个的 medium 吗？
       options:
         - { en: 'Yes, the CPUs are unused', zh-CN: 放得下，CPU 都闲着 }
         - { en: 'Yes, with just 1 CPU', zh-CN: 放得下，但只分到 1 个 CPU }
@@ -130,22 +133,22 @@ stops:
     do:
       - apply: medium.yaml
     view: { name: scheduling, select: pods/default/medium }
-    subject: [nodes//node-2]
+    subject: [nodes//node-3]
     says:
-      en: 'Requests count, not use: node-2 is filtered out, and medium goes to node-3.'
-      zh-CN: 调度看的是请求而不是用量：node-2 被过滤掉，medium 去了 node-3。
+      en: 'Requests count, not use: node-3 is filtered out, and medium goes to node-2.'
+      zh-CN: 调度看的是请求而不是用量：node-3 被过滤掉，medium 去了 node-2。
     goal:
-      - objects: { kind: pod, name: big, where: { spec.nodeName: node-2 } }
-      - objects: { kind: pod, name: medium, where: { spec.nodeName: node-3 } }
+      - objects: { kind: pod, name: site, where: { spec.nodeName: node-3 } }
+      - objects: { kind: pod, name: medium, where: { spec.nodeName: node-2 } }
     keywords: [ filter, predicates, 预选 ]
 
   - name: { en: 'Then, score', zh-CN: 第二步：打分 }
     text:
-      en: Then the nodes that are left get points. This is **scoring**, and the [best score](#decision-score) wins. By default an emptier node earns more, which spreads the load. The scheduler can also be told to pack nodes tightly, so that fewer are needed.
-      zh-CN: 接着给剩下的节点**打分**，[得分](#decision-score)最高的胜出。默认是越空的节点得分越高，以便分散负载；也可以反过来，让调度器尽量把节点装满，好少用几台机器。
+      en: Then the nodes that are left get points, and [the best score](#decision-score) wins. This is **scoring**.
+      zh-CN: 接着给剩下的节点**打分**，[得分](#decision-score)最高的胜出。
     note:
-      en: 'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither big nor medium has the highest total: about three quarters of both its CPU and its memory would stay free.'
-      zh-CN: 三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 big 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。
+      en: 'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither site nor medium has the highest total: about three quarters of both its CPU and its memory would stay free.'
+      zh-CN: 三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 site 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。
     poll:
       question:
         en: small requests 1 CPU and fits everywhere. Which node gets it?
@@ -207,16 +210,16 @@ stops:
         says: { en: 'node-1 is the emptiest, and scores highest.', zh-CN: node-1 最空，得分最高。 }
       - says: { en: '$SEEN(node) is the fullest node that has room, and scores highest.', zh-CN: 放得下的节点里 $SEEN(node) 最满，得分最高。 }
     turn:
-      ask: { en: make node-3 win., zh-CN: 让 node-3 胜出。 }
-      seen: { node: node-3 }
+      ask: { en: make node-2 win., zh-CN: 让 node-2 胜出。 }
+      seen: { node: node-2 }
       parts:
-        node: { en: 'node-3 wins, now $SEEN(node)', zh-CN: 'node-3 胜出，现在是 $SEEN(node)' }
+        node: { en: 'node-2 wins, now $SEEN(node)', zh-CN: 'node-2 胜出，现在是 $SEEN(node)' }
       solution: { cpu: 2, strategy: MostAllocated }
 
   - name: { en: A huge pod, zh-CN: 一个超大的 Pod }
     text:
-      en: A pod always runs on a single node. [The pod huge](#decision-pod) requests 4 CPUs, and although 6 are free in the whole cluster, [no node](nodes//*) has 4. So the pod waits, with the status Pending. The scheduler tries again by itself when room is freed or a node is added.
-      zh-CN: 一个 Pod 只能整个放在一个节点上。[huge](#decision-pod) 请求 4 个 CPU，全集群虽然还剩 6 个，却[没有一个节点](nodes//*)凑得出 4 个。Pod 只好等着，状态是 Pending。一旦腾出了空位或者加了节点，调度器会自己重试。
+      en: The last pod, [huge](#decision-pod), requests 4 CPUs. [The nodes](nodes//*) have 6 left between them.
+      zh-CN: 最后来的 [huge](#decision-pod) 请求 4 个 CPU，[三个节点](nodes//*)加起来还剩 6 个。
     note:
       en: 'The API server accepts the pod, because the manifest is valid. Only the scheduler finds the problem. The pod is not lost: it stays Pending until the cluster changes, and kubectl describe pod shows why.'
       zh-CN: 清单本身合法，所以 API 服务器接受了它，直到调度时才会发现问题。Pod 并没有丢：它保持 Pending，等待集群发生变化，用 kubectl describe pod 可以看到原因。
@@ -239,8 +242,8 @@ stops:
     view: { name: scheduling, select: pods/default/huge }
     subject: [podToPlace]
     says:
-      en: A pod must fit on one node. None has 4 CPUs free, so huge stays Pending.
-      zh-CN: 一个 Pod 必须整个放进一个节点。哪个节点都没有 4 个空闲的 CPU，所以 huge 一直 Pending。
+      en: A pod must fit on one node, so huge waits as Pending.
+      zh-CN: 一个 Pod 必须整个放进一个节点，所以 huge 只能等着，状态是 Pending。
     goal:
       objects: { kind: pod, name: huge, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
 
@@ -259,8 +262,8 @@ stops:
   - name: { en: Add a larger node, zh-CN: 添加一个更大的节点 }
     deeper: true
     text:
-      en: A waiting pod is tried again after any change that could help. We add [a node with 8 CPUs](nodes//node-4), and the scheduler **binds** [huge](#decision-pod) there, which means that it records the node in the pod. That ends its work. The node’s kubelet starts the pod, and the other pods stay where they are.
-      zh-CN: 只要集群出现可能有帮助的变化，调度器就会重试等待中的 Pod。我们加入[一个 8 CPU 的节点](nodes//node-4)，调度器随即把 [huge](#decision-pod) **绑定**过去，也就是把节点名记到 Pod 上。它的工作到此为止：启动 Pod 是该节点 kubelet 的事，其他 Pod 也都留在原处。
+      en: A waiting pod is tried again after any change that could help. We add [a node with 8 CPUs](nodes//node-4). Watch [huge](#decision-pod), and the pods that already run.
+      zh-CN: 只要集群出现可能有帮助的变化，调度器就会重试等待中的 Pod。我们加入[一个 8 CPU 的节点](nodes//node-4)。留意 [huge](#decision-pod)，也看看已经在运行的 Pod。
     note:
       en: A node with 8 CPUs joins. The scheduler tries again by itself, and huge starts on node-4. The other pods stay where they are, because the scheduler never moves a running pod.
       zh-CN: 一个有 8 个 CPU 的节点加入。调度器自动重试，huge 在 node-4 上启动。其他 Pod 留在原处，因为调度器从不移动正在运行的 Pod。
@@ -301,5 +304,5 @@ quiz:
       because:
         en: If every node fails, the pod stays Pending.
         zh-CN: 所有节点都不行时，Pod 会保持 Pending。
-lesson: room-on-a-node
+lesson: site-scheduling
 docs: /docs/concepts/scheduling-eviction/kube-scheduler/

@@ -1,113 +1,75 @@
 id: check-configuration
+revision: 2
 variables:
-  WORDS: [Open on Sunday, Closed for lunch, Back on Monday]
+  DAY: [Sunday, Monday, Thursday]
 title:
-  en: 'Check: new words for your site'
-  zh-CN: 检验：给网站换句话
+  en: 'Check: one setting, two programs'
+  zh-CN: 检验：一项配置，两个程序
 about:
-  en: Change a setting, and get it to the running site.
-  zh-CN: 修改一项配置，并让它在运行中的网站上生效。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Change a setting, and get it to every program that uses it.
+  zh-CN: 修改一项配置，让用到它的程序都生效。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [settings] }
 
 files:
-  - name: site.yaml
+  - name: concert.yaml
     text: |
       apiVersion: v1
       kind: ConfigMap
       metadata:
-        name: words
+        name: concert
       data:
-        text: Welcome
-      ---
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: site
-      spec:
-        replicas: 1
-        selector:
-          matchLabels:
-            app: site
-        template:
-          metadata:
-            labels:
-              app: site
-          spec:
-            containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    valueFrom:
-                      configMapKeyRef:
-                        name: words
-                        key: text
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: site
-      spec:
-        type: NodePort
-        selector:
-          app: site
-        ports:
-          - port: 80
-            targetPort: 5678
-            nodePort: 30080
+        DAY: Friday
 
 setup:
-  - apply: site.yaml
+  - apply: concert.yaml
+  - run: kubectl create deployment posters --image=nginx:1.27
+  - run: kubectl create deployment tickets --image=nginx:1.27
+  - run: kubectl set env deployment posters tickets --from=configmap/concert
 
 tasks:
   - ask:
-      en: Your site now takes its words from a ConfigMap. Make it tell visitors `$WORDS`. The words must still come from the ConfigMap.
-      zh-CN: 你的网站现在从 ConfigMap 里读取要显示的话。请让访客看到 `$WORDS`，这句话仍然要来自 ConfigMap。
+      en: A concert has moved to $DAY. Let no program go on saying Friday.
+      zh-CN: 一场音乐会改到了 $DAY。不要让任何程序还写着 Friday。
     checklist:
       - text:
-          en: The ConfigMap `words` holds the new words
-          zh-CN: ConfigMap `words` 里是新的那句话
+          en: The setting says $DAY
+          zh-CN: 配置里是 $DAY
         goal:
-          objects: { kind: configmap, name: words, where: { data.text: { contains: $WORDS } } }
+          objects: { kind: configmap, name: concert, where: { data.DAY: $DAY } }
       - text:
-          en: Visitors get them from there
-          zh-CN: 访客看到的就是其中的这句话
+          en: Every program has it
+          zh-CN: 每个程序都拿到了它
         needs: [1]
         goal:
-          - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].env[*].valueFrom.configMapKeyRef.name': words } }
-          - output: { of: 'curl -s http://172.18.0.2:30080', contains: $WORDS }
+          - exec: { selector: app=posters, command: printenv DAY, equals: $DAY }
+          - exec: { selector: app=tickets, command: printenv DAY, equals: $DAY }
         unmet:
-          - en: The Deployment no longer takes `ECHO_TEXT` from the ConfigMap `words`.
-            zh-CN: Deployment 的 `ECHO_TEXT` 已经不是从 ConfigMap `words` 读取的了。
-          - en: The site does not answer with the new words yet.
-            zh-CN: 网站还没有返回新的那句话。
+          - en: '`posters` does not have the new day.'
+            zh-CN: '`posters` 还没拿到新的日期。'
+          - en: '`tickets` does not have the new day.'
+            zh-CN: '`tickets` 还没拿到新的日期。'
     hints:
       - text:
-          en: 'The ConfigMap is at the top of `site.yaml`. Write `text: $WORDS`, and apply.'
-          zh-CN: 'ConfigMap 在 `site.yaml` 的开头。写上 `text: $WORDS`，再应用。'
+          en: Change `concert.yaml`, and apply. A variable is set only when its container starts.
+          zh-CN: 修改 `concert.yaml` 并应用。环境变量只在容器启动时设置。
       - text:
-          en: The site reads its words from an environment variable. That is set only when a container starts.
-          zh-CN: 网站从环境变量里读取这句话，而环境变量只在容器启动时设置一次。
-      - text:
-          en: 'Delete the pod, or let the Deployment replace it: `$ kubectl rollout restart deployment site`'
-          zh-CN: 删除这个 Pod，或者让 Deployment 替换它：`$ kubectl rollout restart deployment site`
+          en: 'Then replace the pods of both: `$ kubectl rollout restart deployment posters tickets`'
+          zh-CN: 然后把两边的 Pod 都换掉：`$ kubectl rollout restart deployment posters tickets`
     solution:
-      - &change
-        apply: site.yaml
-        replace: [{ from: 'text: Welcome', to: 'text: $WORDS' }]
-      - &restart { run: kubectl rollout restart deployment site }
+      - &change { apply: concert.yaml, set: { ConfigMap/concert: { data.DAY: $DAY } } }
+      - &restart { run: kubectl rollout restart deployment posters tickets }
     alternatives:
-      - [*change, { run: kubectl delete pods -l app=site }]
+      - [*change, { run: kubectl delete pods -l app }]
     nearMisses:
-      - actions: [*change]
+      - actions: [*change, { run: kubectl rollout restart deployment posters }]
         fails: 2
       - actions: [*restart, *change]
         fails: 2
 
 debrief:
-  en: Changing a ConfigMap restarts nothing. A variable gets the new value only in a new container.
-  zh-CN: 修改 ConfigMap 不会重启任何东西。只有新启动的容器，环境变量才是新的值。
+  en: Changing a ConfigMap restarts nothing. Each program that uses it needs a new container.
+  zh-CN: 修改 ConfigMap 不会重启任何东西。用到它的每个程序都需要新的容器。
 ability:
   en: Change a setting in a ConfigMap, and get it to the program.
   zh-CN: 修改 ConfigMap 里的配置，并让程序用上它。

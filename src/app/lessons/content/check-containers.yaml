@@ -1,100 +1,64 @@
 id: check-containers
+revision: 2
 variables:
-  POD: [draft-b, draft-a, draft-b]
-  DECOY: [draft-a, draft-b, draft-a]
-  CODE: [mango42, lemon17, peach85]
+  RIGHT: [west, east, west]
+  OTHER: [east, west, east]
+  PORT: [8081, 8085, 8090]
 title:
   en: 'Check: a container’s own files'
   zh-CN: 检验：容器自己的文件
 about:
-  en: Find a value inside a container, and put it on your site.
-  zh-CN: 到容器里找出一个值，再把它放到你的网站上。
-cluster: { behaviorVersion: 11, nodes: 1 }
+  en: Change the page of one container, and of no other.
+  zh-CN: 只改一个容器的页面，不影响别的容器。
+cluster: { behaviorVersion: 12, nodes: 1 }
 view: cluster
 quiet: true
 nodeDetails: []
 
 files:
-  - name: site.yaml
+  - name: index.html
     text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: site
-      spec:
-        replicas: 2
-        selector:
-          matchLabels:
-            app: site
-        template:
-          metadata:
-            labels:
-              app: site
-          spec:
-            containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: site
-      spec:
-        type: NodePort
-        selector:
-          app: site
-        ports:
-          - port: 80
-            targetPort: 5678
-            nodePort: 30080
+      <h1>This library is closed today</h1>
 
 setup:
-  - apply: site.yaml
-  - run: kubectl run draft-a --image=nginx:1.27
-  - run: kubectl run draft-b --image=nginx:1.27
-  - run: kubectl exec $POD -- sh -c 'echo $CODE > /tmp/code'
-  - run: kubectl exec $DECOY -- sh -c 'echo expired > /tmp/code'
+  - run: docker run -d --name $OTHER -p 8080:80 nginx:1.27
+  - run: docker run -d --name $RIGHT -p $PORT:80 nginx:1.27
 
 tasks:
   - ask:
-      en: A discount code is in the file `/tmp/code`, inside the container of the pod `$POD`. Find it, and add it to the words of your site. The Linux program `cat` prints a file.
-      zh-CN: Pod `$POD` 的容器里有个文件 `/tmp/code`，里面是一个优惠码。把它找出来，加到你网站显示的那句话里。Linux 的 `cat` 程序可以打印文件内容。
-    wanted:
-      en: Running pods of your site, with the code from `$POD` in `ECHO_TEXT`.
-      zh-CN: 网站的 Pod 正在运行，`ECHO_TEXT` 里有 `$POD` 中的优惠码。
-    clues:
-      objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].env[name=ECHO_TEXT].value': { matches: $CODE } } }
-    goal:
-      output: { of: 'curl -s http://172.18.0.2:30080', contains: $CODE }
+      en: Two libraries each have a container of nginx, which serves `/usr/share/nginx/html/`. One of them is closed today.
+      zh-CN: 两家图书馆各有一个 nginx 容器，网页放在 `/usr/share/nginx/html/`。其中一家今天闭馆。
+    checklist:
+      - text:
+          en: Port $PORT shows the notice in `index.html`
+          zh-CN: $PORT 端口显示 `index.html` 里的通知
+        goal: { output: { of: 'curl -s localhost:$PORT', contains: closed today } }
+        unmet:
+          - en: The container behind port $PORT does not have the notice.
+            zh-CN: $PORT 端口后面的容器里还没有这份通知。
+      - text:
+          en: Port 8080 keeps its page
+          zh-CN: 8080 端口的页面不变
+        goal: { output: { of: 'curl -s localhost:8080', contains: Welcome to nginx } }
+        unmet:
+          - en: Its welcome page is gone. A new container of the image would have it again.
+            zh-CN: 它的欢迎页没了。用镜像新建一个容器，就能找回来。
     hints:
-      - when: { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[*].env[*].value': { contains: expired } } } }
-        text:
-          en: That is the file of `$DECOY`. The same path holds something else in `$POD`.
-          zh-CN: 这是 `$DECOY` 里的文件。在 `$POD` 里，同一个路径下是别的内容。
       - text:
-          en: Each container has its own files. The node and the other containers do not have this one, so `cat` must run inside `$POD`.
-          zh-CN: 每个容器都有自己的文件。在节点上或别的容器里都读不到这一份，所以 `cat` 必须在 `$POD` 里运行。
+          en: Find the container with the port $PORT. Only its own files must change.
+          zh-CN: 先找到使用 $PORT 端口的容器。只需要改它自己的文件。
       - text:
-          en: Type `$ kubectl exec $POD -- cat /tmp/code`
-          zh-CN: 输入 `$ kubectl exec $POD -- cat /tmp/code`
-      - text:
-          en: In `site.yaml`, add the code to the `value` under `ECHO_TEXT`, and click **Apply**.
-          zh-CN: 在 `site.yaml` 里，把优惠码加到 `ECHO_TEXT` 下面的 `value` 中，再点击**应用**。
-    solution:
-      - run: kubectl exec $POD -- cat /tmp/code
-      - apply: site.yaml
-        replace: [{ from: 'value: Hello from my site', to: 'value: Hello from my site, use $CODE' }]
+          en: Type `$ docker cp index.html $RIGHT:/usr/share/nginx/html/`
+          zh-CN: 输入 `$ docker cp index.html $RIGHT:/usr/share/nginx/html/`
+    solution: { run: 'docker cp index.html $RIGHT:/usr/share/nginx/html/' }
     nearMisses:
-      - actions: { apply: site.yaml }
-      - actions: { apply: site.yaml, replace: [{ from: 'value: Hello from my site', to: 'value: expired' }] }
+      - actions: { run: 'docker cp index.html $OTHER:/usr/share/nginx/html/' }
+        fails: 1
 
 debrief:
-  en: The two drafts run on one node, from one image. Each container still has its own `/tmp/code`.
-  zh-CN: 两个 draft 运行在同一个节点上，用的也是同一个镜像。但每个容器都有自己的 `/tmp/code`。
+  en: Both containers come from one image. Each still has its own files.
+  zh-CN: 两个容器来自同一个镜像。但它们各有各的文件。
 ability:
-  en: Look inside a container, and read its own files.
-  zh-CN: 进入容器，读取它自己的文件。
-docs: /docs/tasks/debug/debug-application/get-shell-running-container/
+  en: Change the files of one container.
+  zh-CN: 修改某一个容器里的文件。
+docs: /docs/concepts/containers/

@@ -1,108 +1,93 @@
 id: check-images
+revision: 2
 variables:
   TAG: [v2, v3, v5]
 title:
-  en: 'Check: your site’s own image'
-  zh-CN: 检验：网站自己的镜像
+  en: 'Check: a missing image'
+  zh-CN: 检验：缺少的镜像
 about:
   en: Get an image from a Dockerfile to the nodes that wait for it.
   zh-CN: 从 Dockerfile 做出镜像，送到正等着它的节点上。
-cluster: { nodes: 2 }
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 quiet: true
 nodeDetails: []
 
 files:
-  - name: site.yaml
+  - name: quiz.yaml
     text: |
       apiVersion: apps/v1
       kind: Deployment
       metadata:
-        name: site
+        name: quiz
       spec:
         replicas: 2
         selector:
           matchLabels:
-            app: site
+            app: quiz
         template:
           metadata:
             labels:
-              app: site
+              app: quiz
           spec:
             containers:
-              - name: site
-                image: student/site:$TAG
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-      ---
-      apiVersion: v1
-      kind: Service
-      metadata:
-        name: site
-      spec:
-        type: NodePort
-        selector:
-          app: site
-        ports:
-          - port: 80
-            targetPort: 5678
-            nodePort: 30080
+              - name: quiz
+                image: student/quiz:$TAG
   - name: Dockerfile
     text: |
       FROM hashicorp/http-echo:1.0
       COPY about.txt /about.txt
   - name: about.txt
     text: |
-      This is my own image.
+      Ten questions a day.
 
 setup:
   # The registry knows the repository, and so knows that the new tag is missing.
-  - run: docker build -t student/site:v1 .
-  - run: docker push student/site:v1
-  - run: docker rmi student/site:v1
-  - apply: site.yaml
+  - run: docker build -t student/quiz:v1 .
+  - run: docker push student/quiz:v1
+  - run: docker rmi student/quiz:v1
+  - apply: quiz.yaml
 
 tasks:
   - ask:
-      en: Your site asks for a new version of its own image, which does not exist yet. The Dockerfile for it is ready. Get the pods to run with the image that `site.yaml` names.
-      zh-CN: 你的网站要用自己镜像的一个新版本，可这个版本还不存在。Dockerfile 已经写好了。请让 Pod 用 `site.yaml` 里写的那个镜像运行起来。
+      en: The pods of a quiz wait for an image that does not exist yet. Its Dockerfile is ready. Get them to run, and leave `quiz.yaml` as it is.
+      zh-CN: 一个问答游戏的 Pod 在等一个还不存在的镜像。Dockerfile 已经写好了。请让它们运行起来，不要改 `quiz.yaml`。
     wanted:
-      en: Two ready pods of `site`, with the image `student/site:$TAG`.
-      zh-CN: '`site` 有两个就绪的 Pod，镜像是 `student/site:$TAG`。'
+      en: Two ready pods of `quiz`, with the image `student/quiz:$TAG`.
+      zh-CN: '`quiz` 有两个就绪的 Pod，镜像是 `student/quiz:$TAG`。'
     steps:
       - text:
           en: The image exists
           zh-CN: 镜像已经做好
         goal:
-          output: { of: 'docker image inspect student/site:$TAG', exitCode: 0 }
+          output: { of: 'docker image inspect student/quiz:$TAG', exitCode: 0 }
       - text:
           en: The nodes run it
           zh-CN: 节点运行了它
         entries: [1, 2]
     goal:
-      - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].image': { matches: 'student/site:$TAG$' } } }
-      - objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: 2 }, every: true }
+      - objects: { kind: deployment, name: quiz, where: { 'spec.template.spec.containers[0].image': { matches: 'student/quiz:$TAG$' } } }
+      - objects: { kind: pods, selector: app=quiz, where: { 'status.conditions[type=Ready].status': 'True' }, count: { min: 2 }, every: true }
     hints:
       - text:
           en: An image is built first. The nodes can pull it only after it has been pushed, under exactly the name that the pods ask for.
           zh-CN: 镜像要先构建，再推送，节点才能拉取。它的名字必须和 Pod 要求的完全一致。
       - text:
-          en: 'Build it, with the dot at the end: `$ docker build -t student/site:$TAG .`'
-          zh-CN: 先构建，别漏了末尾的点：`$ docker build -t student/site:$TAG .`
+          en: 'Build it, with the dot at the end: `$ docker build -t student/quiz:$TAG .`'
+          zh-CN: 先构建，别漏了末尾的点：`$ docker build -t student/quiz:$TAG .`
       - text:
-          en: Upload it with `$ docker push student/site:$TAG`
-          zh-CN: 用 `$ docker push student/site:$TAG` 上传镜像。
+          en: Upload it with `$ docker push student/quiz:$TAG`
+          zh-CN: 用 `$ docker push student/quiz:$TAG` 上传镜像。
     solution:
-      - &build { run: 'docker build -t student/site:$TAG .' }
-      - run: docker push student/site:$TAG
+      - &build { run: 'docker build -t student/quiz:$TAG .' }
+      - run: docker push student/quiz:$TAG
     nearMisses:
       - actions: [*build]
-      - actions: [{ run: 'docker build -t student/site .' }, { run: docker push student/site }]
+      - actions: [{ run: 'docker build -t student/quiz .' }, { run: docker push student/quiz }]
 
 debrief:
-  en: Building makes an image on one machine. The nodes get it only after you push it, and they ask for it by its full name.
-  zh-CN: 构建只是在一台机器上做出镜像。推送之后节点才拿得到，而且它们是按完整的名字来找的。
+  en: Nodes get an image only after a push. They ask for it by its full name.
+  zh-CN: 推送之后节点才拿得到镜像。它们是按完整的名字来找的。
 ability:
   en: Build and push the image that a pod asks for.
   zh-CN: 构建并推送 Pod 所要求的镜像。

@@ -1,101 +1,78 @@
 id: check-labels
+revision: 2
 variables:
-  KEY: [stage, track, audience]
-  GOOD: [live, stable, public]
-  BAD: [test, preview, staff]
+  KEY: [team, owner, group]
+  ONE: [red, anna, north]
+  TWO: [blue, omar, south]
 title:
   en: 'Check: only the right pods'
   zh-CN: 检验：只选对的 Pod
 about:
-  en: Keep a Service from sending visitors to the wrong pod.
-  zh-CN: 不让 Service 把访客送到错误的 Pod。
-cluster: { behaviorVersion: 11, nodes: 2 }
+  en: Let a Service find a pod that it misses.
+  zh-CN: 让 Service 找到漏掉的 Pod。
+cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [labels] }
 
 files:
-  - name: site.yaml
+  - name: chat.yaml
     text: |
-      apiVersion: apps/v1
-      kind: Deployment
-      metadata:
-        name: site
-      spec:
-        replicas: 2
-        selector:
-          matchLabels:
-            app: site
-            $KEY: $GOOD
-        template:
-          metadata:
-            labels:
-              app: site
-              $KEY: $GOOD
-          spec:
-            containers:
-              - name: site
-                image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
-      ---
       apiVersion: v1
       kind: Service
       metadata:
-        name: site
+        name: chat
       spec:
-        type: NodePort
         selector:
-          app: site
+          app: chat
+          $KEY: $ONE
         ports:
           - port: 80
-            targetPort: 5678
-            nodePort: 30080
 
 setup:
-  - apply: site.yaml
-  - run: kubectl run draft --image=hashicorp/http-echo:1.0 --labels=app=site,$KEY=$BAD --env=ECHO_TEXT=Unfinished
+  - run: kubectl run chat-1 --image=nginx:1.27 --labels=app=chat,$KEY=$ONE,env=prod
+  - run: kubectl run chat-2 --image=nginx:1.27 --labels=app=chat,$KEY=$TWO,env=prod
+  - run: kubectl run beta --image=nginx:1.27 --labels=app=chat,$KEY=$TWO,env=test
+  - apply: chat.yaml
 
 tasks:
   - ask:
-      en: Some visitors of your site get an unfinished page from the pod `draft`. Make the Service `site` send them only to the Deployment’s pods. `draft` must keep running.
-      zh-CN: 网站的一些访客看到了 Pod `draft` 上还没做完的页面。请让 Service `site` 只把访客送到 Deployment 的 Pod。`draft` 要继续运行。
+      en: One pod of a chat gets all its users, and another none. Mend the Service.
+      zh-CN: 一个聊天应用的用户全挤在一个 Pod 上，另一个却没人用。请修好它的 Service。
     checklist:
       - text:
-          en: Visitors reach only the Deployment’s pods
-          zh-CN: 访客只会到达 Deployment 的 Pod
+          en: It reaches `chat-1` and `chat-2`
+          zh-CN: 它通向 `chat-1` 和 `chat-2`
         goal:
-          connects: { port: 30080, reaches: pod-template-hash }
+          output: { of: &reached "kubectl get endpointslices -l kubernetes.io/service-name=chat -o 'jsonpath={..targetRef.name}'", matches: 'chat-\d.*chat-\d' }
         unmet:
-          - en: The Service’s selector must match the Deployment’s pods, and must not match `draft`.
-            zh-CN: Service 的选择算符必须匹配 Deployment 的 Pod，而且不能匹配 `draft`。
+          - en: One of them lacks a label that the selector asks for.
+            zh-CN: 其中有 Pod 缺少选择算符要求的标签。
       - text:
-          en: '`draft` still runs'
-          zh-CN: '`draft` 仍在运行'
+          en: It does not reach `beta`
+          zh-CN: 它不通向 `beta`
         goal:
-          objects: { kind: pod, name: draft, where: { status.phase: Running, metadata.deletionTimestamp: { exists: false } } }
+          not: { output: { of: *reached, contains: beta } }
+        unmet:
+          - en: '`beta` has every label of the selector too.'
+            zh-CN: 选择算符里的标签，`beta` 也全都有。
     hints:
       - text:
-          en: Compare the Service’s selector with the labels of all three pods. Which label tells `draft` from the others?
-          zh-CN: 把 Service 的选择算符和三个 Pod 的标签比一比。哪个标签能把 `draft` 和其他 Pod 区分开？
+          en: Which labels do both chat pods have, and which of them does `beta` lack?
+          zh-CN: 哪些标签是两个 chat Pod 都有的？其中哪个是 `beta` 没有的？
       - text:
-          en: 'A pod must have every label that a selector lists. Add `$KEY: $GOOD` under the Service’s `selector`, and apply.'
-          zh-CN: '选择算符列出的标签，Pod 必须全都有才算匹配。在 Service 的 `selector` 下面加上 `$KEY: $GOOD`，再应用。'
-    solution:
-      apply: site.yaml
-      replace: [{ from: "  selector:\n    app: site\n", to: "  selector:\n    app: site\n    $KEY: $GOOD\n" }]
+          en: 'In the selector, replace `$KEY: $ONE` with `env: prod`, and apply.'
+          zh-CN: '把选择算符里的 `$KEY: $ONE` 换成 `env: prod`，再应用。'
+    solution: { apply: chat.yaml, set: { Service/chat: { spec.selector: { app: chat, env: prod } } } }
     alternatives:
-      - run: kubectl label pod draft app=draft --overwrite
+      - run: kubectl label pod chat-2 $KEY=$ONE --overwrite
     nearMisses:
-      - actions: { apply: site.yaml }
+      - actions: { apply: chat.yaml, set: { Service/chat: { spec.selector.env: prod } } }
         fails: 1
-      - actions: { run: kubectl label pod draft $KEY=$GOOD --overwrite }
-        fails: 1
-      - actions: { run: kubectl delete pod draft }
+      - actions: { apply: chat.yaml, set: { Service/chat: { spec.selector: { app: chat } } } }
         fails: 2
 
 debrief:
-  en: A Service sends to every ready pod that its selector matches, whoever created it. To leave a pod out, change the selector or that pod’s labels.
-  zh-CN: 只要 Pod 已就绪并且匹配选择算符，Service 就会把请求发给它，不管它是谁创建的。要排除某个 Pod，可以改选择算符，也可以改它的标签。
+  en: Each label in a selector narrows it. Ask only for those that all the right pods share.
+  zh-CN: 选择算符每多一个标签，范围就小一些。只写那些该选的 Pod 都有的标签。
 ability:
   en: Use labels to decide which pods a Service reaches.
   zh-CN: 用标签决定 Service 通向哪些 Pod。

@@ -27,8 +27,8 @@ const PLAN = [
       flow: ['site-deployment', 'first-deployment', 'yaml-and-objects'],
       services: ['site-service', 'a-name-for-many'],
       'self-healing': ['site-healing', 'pods-come-back'],
-      containers: ['containers-and-vms', 'running-containers'],
-      images: ['build-push-run'],
+      containers: ['site-container', 'containers-and-vms', 'running-containers'],
+      images: ['site-image', 'build-push-run'],
       microservices: [],
     },
     closing: ['challenge-own-image'],
@@ -37,9 +37,9 @@ const PLAN = [
     title: { en: 'How a cluster works', 'zh-CN': '集群如何运转' },
     topics: {
       components: [],
-      labels: ['ports-and-selectors', 'labels-and-selectors'],
+      labels: ['site-labels', 'ports-and-selectors', 'labels-and-selectors'],
       declarative: ['declarative-and-imperative'],
-      scheduling: ['room-on-a-node', 'bin-packing'],
+      scheduling: ['site-scheduling', 'room-on-a-node', 'bin-packing'],
       pending: [],
       'api-request': ['a-request', 'api-as-http'],
       kinds: [],
@@ -49,7 +49,7 @@ const PLAN = [
   {
     title: { en: 'Running an application', 'zh-CN': '运行应用' },
     topics: {
-      configuration: ['settings', 'secrets'],
+      configuration: ['site-settings', 'settings', 'secrets'],
       'pod-lifecycle': ['sidecar-and-init'],
       'requests-and-limits': ['requests-limits-qos'],
       'pod-security': ['security-context'],

@@ -9,6 +9,7 @@ export const STAGE_NAMES = [
   'service',
   'page',
   'image',
+  'labels',
   'requests',
   'settings',
   'address',

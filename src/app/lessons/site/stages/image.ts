@@ -16,8 +16,9 @@ export const image: Stage = {
       name: 'Dockerfile',
       text: `FROM nginx:1.27
 ENV PRICE=10
-COPY index.html start.sh /
 CMD ["sh", "/start.sh"]
+COPY start.sh /
+COPY index.html /
 `,
     },
     {

@@ -3,6 +3,7 @@ import type { Stage } from '../stage.ts';
 import { address } from './address.ts';
 import { deployment } from './deployment.ts';
 import { image } from './image.ts';
+import { labels } from './labels.ts';
 import { page } from './page.ts';
 import { pod } from './pod.ts';
 import { release } from './release.ts';
@@ -18,6 +19,7 @@ export const STAGES: Readonly<Record<StageName, Stage>> = {
   service,
   page,
   image,
+  labels,
   requests,
   settings,
   address,

@@ -1,0 +1,195 @@
+id: site-image
+title:
+  en: Your own image
+  zh-CN: 你自己的镜像
+about:
+  en: Pack your page into an image, and get it to your visitors.
+  zh-CN: 把页面打包成镜像，送到访客面前。
+site: page
+cluster: { behaviorVersion: 12, nodes: 2 }
+view: { name: node, section: images }
+quiet: true
+componentNames: false
+nodeDetails: []
+hostProcesses: false
+
+files:
+  - name: Dockerfile
+    text: |
+      FROM nginx:1.27
+      ENV PRICE=8
+      CMD ["sh", "/start.sh"]
+      COPY start.sh /
+  - name: start.sh
+    text: |
+      #!/bin/sh
+      envsubst '$PRICE' < /index.html > /usr/share/nginx/html/index.html
+      exec nginx -g 'daemon off;'
+
+tasks:
+  - title:
+      en: Your page must reach every node
+      zh-CN: 让每个节点都拿到你的页面
+    ask:
+      en: 'This `Dockerfile` packs a script that fills in the price and starts nginx. Add a line that copies `index.html` too. Build: `$ docker build -t student/site:v0 .` Then upload: `$ docker push student/site:v0`'
+      zh-CN: 这份 `Dockerfile` 打包了一个脚本，它先填上价格，再启动 nginx。请加一行，把 `index.html` 也复制进去。构建：`$ docker build -t student/site:v0 .` 然后上传：`$ docker push student/site:v0`
+    wanted:
+      en: The registry has `student/site:v0`, with your page in it.
+      zh-CN: 镜像仓库里有 `student/site:v0`，其中带着你的页面。
+    steps:
+      - text:
+          en: Build it with your page
+          zh-CN: 带上页面构建
+        entries: [1]
+      - text:
+          en: Push it
+          zh-CN: 推送
+        entries: [2]
+    goal:
+      - &packed { output: { of: 'docker run --rm --entrypoint cat student/site:v0 /index.html', contains: PRICE, exitCode: 0 } }
+      - ran: { command: 'docker .*push .*student/site:v0', since: 'docker .*build', exitCode: 0 }
+    hints:
+      - when: [{ output: { of: 'docker image inspect student/site:v0', exitCode: 0 } }, { not: *packed }]
+        text:
+          en: This image has no `/index.html`. Add `COPY index.html /` to the Dockerfile, and build again.
+          zh-CN: 这个镜像里没有 `/index.html`。在 Dockerfile 里加上 `COPY index.html /`，再构建一次。
+      - text:
+          en: The new last line is `COPY index.html /`
+          zh-CN: 在最后加一行 `COPY index.html /`
+    solution:
+      - run: docker build -t student/site:v0 .
+        append: { Dockerfile: COPY index.html / }
+      - &pushFirst { run: 'docker push student/site:v0' }
+    nearMisses:
+      - actions: [{ run: 'docker build -t student/site:v0 .' }, *pushFirst]
+
+  - title:
+      en: Go live
+      zh-CN: 正式上线
+    ask:
+      en: Visitors still get the one line. Make `site.yaml` run your image, whose nginx listens on port 80.
+      zh-CN: 访客看到的还是那一句话。修改 `site.yaml`，让它运行你的镜像，其中的 nginx 监听 80 端口。
+    view: cluster
+    wanted:
+      en: Every visitor gets your page.
+      zh-CN: 每位访客都看到你的页面。
+    clues:
+      - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].image': { contains: student/site } } }
+      - &port { objects: { kind: service, name: site, where: { 'spec.ports[0].targetPort': 80 } } }
+    goal:
+      - traffic: { service: site, page: { matches: . } }
+      - objects: { kind: pods, selector: app=site, where: { 'spec.containers[0].image': { contains: student/site } }, every: true }
+    hints:
+      - text:
+          en: 'Two values must change: the Deployment’s `image`, and the port to which the Service sends visitors.'
+          zh-CN: 要改两个值：Deployment 的 `image`，以及 Service 把访客送往的端口。
+      - text:
+          en: 'Write `image: student/site:v0` and `targetPort: 80`, and apply.'
+          zh-CN: '写上 `image: student/site:v0` 和 `targetPort: 80`，再应用。'
+    solution:
+      apply: site.yaml
+      set:
+        Deployment/site: &firstImage
+          spec.template.spec.containers[0].image: student/site:v0
+          spec.template.spec.containers[0].env: null
+        Service/site:
+          spec.ports[0].targetPort: 80
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Deployment/site: *firstImage } }
+      - actions: { apply: site.yaml, set: { Service/site: { 'spec.ports[0].targetPort': 80 } } }
+    learned:
+      en: Your page is live. Some visits failed during the switch, which a later topic mends.
+      zh-CN: 你的页面上线了。切换期间有一些访问失败，后面的主题会解决这个问题。
+
+  - title:
+      en: The price goes up
+      zh-CN: 涨价了
+    ask:
+      en: The opening offer is over. The price is in the `Dockerfile`.
+      zh-CN: 开业优惠结束了。价格写在 `Dockerfile` 里。
+    predict:
+      - ask:
+          en: You build an image with a new tag, and push it. When do visitors get it?
+          zh-CN: 你构建了一个新标签的镜像，也推送了。访客什么时候能看到？
+        options:
+          - text:
+              en: As soon as it is pushed
+              zh-CN: 推送完马上就能看到
+            because:
+              en: A push goes only to the registry.
+              zh-CN: 推送只到镜像仓库为止。
+          - text:
+              en: When a pod is next replaced
+              zh-CN: 等下一次更换 Pod 的时候
+            because:
+              en: The new pod would still ask for the old tag.
+              zh-CN: 新 Pod 要的仍然是旧标签。
+          - text:
+              en: Once site.yaml names it
+              zh-CN: 改了 site.yaml 以后
+            right: true
+            because:
+              en: Pods run the tag that they ask for.
+              zh-CN: Pod 要哪个标签，就运行哪个。
+        experiment:
+          actions:
+            - &build
+              run: docker build -t student/site:v1 .
+              files:
+                - &dearer
+                  name: Dockerfile
+                  text: |
+                    FROM nginx:1.27
+                    ENV PRICE=10
+                    CMD ["sh", "/start.sh"]
+                    COPY start.sh /
+                    COPY index.html /
+            - &push { run: 'docker push student/site:v1' }
+            - run: kubectl delete pods -l app=site
+          goal:
+            - ran: { command: delete, exitCode: 0 }
+            - exec: { selector: app=site, command: printenv PRICE, equals: 8 }
+    wanted:
+      en: Every visitor sees the price 10.
+      zh-CN: 每位访客看到的价格都是 10。
+    steps:
+      - text:
+          en: The pods have the new price
+          zh-CN: Pod 里是新价格
+        entries: [2]
+      - text:
+          en: Visitors see it
+          zh-CN: 访客看到了它
+        entries: [1]
+    goal:
+      - traffic: { service: site, page: { contains: 10 } }
+      - exec: { selector: app=site, command: printenv PRICE, equals: 10 }
+    hints:
+      - when: { output: { of: 'docker image inspect student/site:v0', contains: PRICE=10 } }
+        text:
+          en: The nodes already have a `v0`, and keep it. Build with a new tag, such as `v1`.
+          zh-CN: 节点上已经有 `v0`，会继续用旧的。换一个新标签构建，比如 `v1`。
+      - text:
+          en: Change the Dockerfile, build with a new tag, push, and name that tag in `site.yaml`.
+          zh-CN: 先改 Dockerfile，用新标签构建并推送，再把这个标签写进 `site.yaml`。
+      - text:
+          en: 'Write `ENV PRICE=10`. Type `$ docker build -t student/site:v1 .` and `$ docker push student/site:v1` and apply `image: student/site:v1`'
+          zh-CN: '写上 `ENV PRICE=10`，输入 `$ docker build -t student/site:v1 .` 和 `$ docker push student/site:v1` 最后改成 `image: student/site:v1` 并应用。'
+    solution:
+      - *build
+      - *push
+      - &release { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:v1' } } }
+    nearMisses:
+      - actions: [*build, *release]
+      - actions: [{ run: 'docker build -t student/site:v0 .', files: [*dearer] }, *pushFirst]
+    learned:
+      en: New pods took over, and a few visits may have failed meanwhile.
+      zh-CN: 新 Pod 接手了，其间可能有少数访问失败。
+
+debrief:
+  en: 'Build, push and name the tag: that is how a change reaches every node. Each new pod now starts with your page.'
+  zh-CN: 构建、推送、写上标签，改动就这样到达每个节点。现在每个新 Pod 一启动就带着你的页面。
+ability:
+  en: Build your own image, push it, and run it in a cluster.
+  zh-CN: 构建自己的镜像，推送后在集群里运行。
+docs: /docs/concepts/containers/images/

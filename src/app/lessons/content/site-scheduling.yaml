@@ -1,0 +1,216 @@
+id: site-scheduling
+title:
+  en: More copies, little room
+  zh-CN: 副本变多，位置不够
+about:
+  en: Reserve room for your site, and do the scheduler’s job.
+  zh-CN: 给网站预留位置，再当一回调度器。
+site: { stage: labels, fixed: { Deployment/site: [spec.replicas] } }
+cluster:
+  behaviorVersion: 12
+  addons: [kube-proxy]
+  nodes:
+    - { name: node-1, cpu: 1 }
+    - { name: node-2, cpu: 1 }
+    - { name: node-3, cpu: 1 }
+view: { name: cluster, layers: [requests] }
+quiet: true
+nodeDetails: []
+
+setup:
+  - run: kubectl apply -f report.yaml
+    files:
+      - name: report.yaml
+        text: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: report
+          spec:
+            selector:
+              matchLabels: {app: report}
+            template:
+              metadata:
+                labels: {app: report}
+              spec:
+                nodeSelector: {kubernetes.io/hostname: node-1}
+                containers:
+                  - name: report
+                    image: busybox:1.36
+                    command: [sleep, infinity]
+                    resources:
+                      requests: {cpu: 700m}
+
+tasks:
+  - title:
+      en: The neighbours are moving in
+      zh-CN: 邻居们要搬进来了
+    ask:
+      en: 'Each node has one CPU, written `1000m`, and your site has reserved none. In `site.yaml`, add this below `image`, at the same depth: `resources: {requests: {cpu: 400m, memory: 64Mi}}`'
+      zh-CN: '每个节点只有一个 CPU，写作 `1000m`，而你的网站一点也没预留。在 `site.yaml` 里，把这一行加在 `image` 下面并对齐：`resources: {requests: {cpu: 400m, memory: 64Mi}}`'
+    wanted:
+      en: Two pods of your site each reserve `400m`.
+      zh-CN: 网站的两个 Pod 各预留 `400m`。
+    clues:
+      objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { quantity: 400m } } }
+    goal:
+      objects:
+        kind: pods
+        selector: app=site
+        where: { 'spec.containers[0].resources.requests.cpu': { quantity: 400m }, 'status.conditions[type=Ready].status': 'True' }
+        count: 2
+        every: true
+    hints:
+      - text:
+          en: '`resources` must begin exactly below the `i` of `image`. Without the `m`, 400 means 400 CPUs.'
+          zh-CN: '`resources` 的开头要和 `image` 的 `i` 对齐。漏了 `m`，400 就成了 400 个 CPU。'
+    solution:
+      apply: site.yaml
+      set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests': { cpu: 400m, memory: 64Mi } } }
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests': { cpu: 400 } } } }
+    learned:
+      en: The new pods avoided node-1, which lacks the room. Replacing pods can cost a few visits.
+      zh-CN: node-1 位置不够，新 Pod 都避开了它。更换 Pod 时可能丢掉少数访问。
+
+  - title:
+      en: You are the scheduler
+      zh-CN: 你来当调度器
+    ask:
+      en: A third copy of your site is coming, and then two colleagues’ pods.
+      zh-CN: 网站的第三个副本就要来了，随后还有同事的两个 Pod。
+    seat:
+      take: scheduler
+      events:
+        - kubectl scale deployment site --replicas=3
+        - run: kubectl apply -f others.yaml
+          files:
+            - name: others.yaml
+              text: |
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: search
+                spec:
+                  selector:
+                    matchLabels: {app: search}
+                  template:
+                    metadata:
+                      labels: {app: search}
+                    spec:
+                      containers:
+                        - name: search
+                          image: busybox:1.36
+                          command: [sleep, infinity]
+                          resources:
+                            requests: {cpu: 500m}
+                ---
+                apiVersion: apps/v1
+                kind: Deployment
+                metadata:
+                  name: backup
+                spec:
+                  selector:
+                    matchLabels: {app: backup}
+                  template:
+                    metadata:
+                      labels: {app: backup}
+                    spec:
+                      containers:
+                        - name: backup
+                          image: busybox:1.36
+                          command: [sleep, infinity]
+                          resources:
+                            requests: {cpu: 700m}
+    wanted:
+      en: Each pod is on a node with room for it, or left Pending.
+      zh-CN: 每个 Pod 都分到放得下它的节点，放不下就留在 Pending。
+    steps:
+      - text:
+          en: Place your copy
+          zh-CN: 安排你的副本
+        goal: { objects: { kind: deployment, name: site, where: { status.readyReplicas: 3 } } }
+      - text:
+          en: Decide about the others
+          zh-CN: 处理另外两个
+        entries: [1]
+    goal: [{ seat: {} }]
+    hints:
+      - text:
+          en: Add the pod’s request to those that a node already has. The sum must not be over `1000m`.
+          zh-CN: 把这个 Pod 的请求值和节点上已有的加起来，总数不能超过 `1000m`。
+    solution:
+      - seat: { bind: node-2 }
+      - seat: wait
+      - seat: wait
+      - seat: { bind: node-3, target: default/search-* }
+      - seat: { move: leavePending, target: default/backup-* }
+      - seat: wait
+
+  - title:
+      en: Reserved, but idle
+      zh-CN: 占着位置却闲着
+    ask:
+      en: '`backup` finds no room, while your pods use a fraction of what they reserve. Change only your site. Its file still says two replicas.'
+      zh-CN: '`backup` 找不到位置，而你的 Pod 只用了预留量的一小部分。只能改你自己的网站。注意文件里写的还是两个副本。'
+    predict:
+      - ask:
+          en: Your pods have been idle for an hour. Does a waiting pod get their CPU?
+          zh-CN: 你的 Pod 已经空闲了一个小时。等待中的 Pod 能分到这些 CPU 吗？
+        options:
+          - text:
+              en: Yes, all of it
+              zh-CN: 能，全都能
+            because:
+              en: The scheduler does not look at use.
+              zh-CN: 调度器不看实际用量。
+          - text:
+              en: No, it waits on
+              zh-CN: 不能，还得等
+            right: true
+            because:
+              en: A request holds, used or not.
+              zh-CN: 不管用没用，请求值都算数。
+          - text:
+              en: Yes, until they need it
+              zh-CN: 能，直到它们要用为止
+            because:
+              en: A pod needs its own reservation to get a node.
+              zh-CN: Pod 得有自己的预留，才能分到节点。
+        experiment:
+          goal: { objects: { kind: pods, selector: app=backup, where: { status.phase: Pending } } }
+    wanted:
+      en: Three copies of your site run, with requests, and so does `backup`.
+      zh-CN: 网站有三个副本在运行，都带着资源请求，`backup` 也运行起来。
+    goal:
+      - objects: { kind: deployment, name: site, where: { spec.replicas: { min: 3 }, status.unavailableReplicas: 0 } }
+      - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { exists: true } } }
+      - objects: { kind: deployment, name: backup, where: { status.readyReplicas: 1 } }
+      - objects: { kind: deployment, name: search, where: { status.readyReplicas: 1 } }
+      - objects: { kind: deployment, name: report, where: { status.readyReplicas: 1 } }
+    hints:
+      - text:
+          en: '`backup` needs `700m` on one node. How much may each of your pods reserve, then?'
+          zh-CN: '`backup` 需要在同一个节点上拿到 `700m`。那么你的每个 Pod 最多能预留多少？'
+      - text:
+          en: 'In `site.yaml`, write `replicas: 3` and `cpu: 100m`, and apply.'
+          zh-CN: '在 `site.yaml` 里写上 `replicas: 3` 和 `cpu: 100m`，再应用。'
+    solution:
+      apply: site.yaml
+      set: { Deployment/site: { spec.replicas: 3, 'spec.template.spec.containers[0].resources.requests.cpu': 100m } }
+    alternatives:
+      - run: kubectl set resources deployment site --requests=cpu=50m
+    nearMisses:
+      - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 3 } } }
+      - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests.cpu': 100m } } }
+    learned:
+      en: The scheduler placed `backup` as soon as there was room. The change of pods can cost a few visits.
+      zh-CN: 位置一空出来，调度器就安排了 `backup`。更换 Pod 时可能丢掉少数访问。
+
+debrief:
+  en: A pod gets a node only where its request fits. Request what you need, and no more.
+  zh-CN: 节点放得下请求值，Pod 才能分到那里。需要多少就请求多少，不要多占。
+ability:
+  en: Choose requests with which every pod gets a node.
+  zh-CN: 选择合适的请求值，让每个 Pod 都分到节点。
+docs: /docs/concepts/scheduling-eviction/kube-scheduler/
