@@ -84,8 +84,8 @@ stops:
       en: The program that makes virtual machines is called a hypervisor. The figures for the virtual machine are estimates.
       zh-CN: 用来造虚拟机的软件叫 Hypervisor。图中虚拟机的数字是估计值。
     note:
-      en: 'We look inside node-1 and start the site and a blog. No machine boots: each container is an ordinary process on the node’s kernel. A virtual machine would need a kernel of its own. Its figures are estimates.'
-      zh-CN: 我们进到 node-1 内部，启动网站和一个博客。这里没有启动任何虚拟机：每个容器都只是节点内核上的普通进程。换成虚拟机，每台都要有自己的内核。图中虚拟机的数字是估计值。
+      en: 'No machine boots: each container is an ordinary process on the node’s kernel. The figures for virtual machines are estimates.'
+      zh-CN: 这里没有启动任何虚拟机：每个容器都只是节点内核上的普通进程。图中虚拟机的数字是估计值。
     do:
       - apply: two-pods.yaml
     play: [start, startMany]
@@ -108,8 +108,8 @@ stops:
       en: The containers of a pod share one network namespace, which is why they have one IP address. A small helper process, `pause`, holds it open.
       zh-CN: 同一个 Pod 里的容器共用一个网络命名空间，所以只有一个 IP 地址。这个命名空间由辅助进程 `pause` 持有。
     note:
-      en: Namespaces decide what a process sees. Each container has its own mnt and pid namespaces, so its own files and process list, in which it is PID 1. The two share net, ipc and uts, so they have one IP address and one host name. A third process, pause, was started first and holds these shared namespaces.
-      zh-CN: 命名空间决定进程能看到什么。每个容器有自己的 mnt 和 pid 命名空间，所以文件和进程列表各自独立，在容器里它就是 PID 1。两个容器共用 net、ipc 和 uts，所以 IP 和主机名相同。第三个进程 pause 最先启动，这些共用的命名空间由它持有。
+      en: Namespaces decide what a process sees. Each container has its own files and process list, in which it is PID 1. The pod’s containers share one network, which a third process, pause, holds.
+      zh-CN: 命名空间决定进程能看到什么。每个容器都有自己的文件和进程列表，在里面它就是 PID 1。同一个 Pod 的容器共用网络，这个网络由第三个进程 pause 持有。
     label: { en: From inside, zh-CN: 从容器里看 }
     do:
       - run: kubectl exec site -c shell -- ps -o pid,comm
