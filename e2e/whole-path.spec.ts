@@ -2,17 +2,17 @@ import type { Page } from '@playwright/test';
 import { CORE_PATH, CORE_TOPICS, LESSON_IDS } from '#app/lessons/content/course.ts';
 import { CORE_STEPS, idOfStep } from '#app/lessons/path.ts';
 import { test } from './journey.ts';
-import { check, practise, read } from './path-steps.ts';
+import { check, practise, read, storedSiteOf } from './path-steps.ts';
 import { expect, expectAccessible } from './support.ts';
 import { openWorld, setSpeed } from './world.ts';
 
-async function expectEndOfLastLesson(page: Page) {
-  await expect(page.getByTestId('lesson-debrief')).toContainText('the last lesson of the core path');
+const CHOICES = { words: `Ada's "茶": <b>$5`, nodePort: 31_234 };
+
+async function expectStanding(page: Page, count: number) {
   for (const testId of ['lesson-debrief', 'lesson-again']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
 
-  const count = CORE_PATH.length;
-  await expect(page.getByTestId('lesson-ability')).toContainText('You can now: Try an application against failures');
-  await expect(page.getByTestId('lesson-core-place')).toContainText(`lesson ${count} of ${count}, with ${count} finished`);
+  await expect(page.getByTestId('lesson-ability')).toContainText('You can now:');
+  await expect(page.getByTestId('lesson-core-place')).toContainText(`lesson ${count} of ${CORE_PATH.length}, with ${count} finished`);
   await expect(page.getByTestId('lesson-due')).toContainText('Due for review: 1 from “A first pod”');
   await expectAccessible(page, '[data-testid=lesson]');
 
@@ -28,7 +28,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('a student goes through the whole core path with one button in one place, and ends with every topic done', async ({ page }) => {
+test('a student goes through the whole core path with one button in one place, and finds their words in the last window', async ({ page }) => {
   await openWorld(page, '?lang=en');
   await setSpeed(page, 'beats 256');
   let loads = 0;
@@ -40,20 +40,26 @@ test('a student goes through the whole core path with one button in one place, a
   const places = new Set<string>();
   for (const step of CORE_STEPS) {
     const id = idOfStep(step);
-    const isLastLesson = step.kind === 'practise' && id === CORE_PATH.at(-1);
-    if (isLastLesson) await page.evaluate((cards) => localStorage.setItem('wheelhouse.lessons.review', cards), JSON.stringify([card]));
+    const hasReview = step.kind === 'practise' && id === CORE_PATH[1];
+    if (hasReview) await page.evaluate((cards) => localStorage.setItem('wheelhouse.lessons.review', cards), JSON.stringify([card]));
 
     await test.step(`${step.kind} ${id}`, async () => {
       await expect(page.getByTestId('topic-step')).toHaveAttribute('data-step', step.kind);
-      await { read, practise, check }[step.kind](page, id);
-      if (isLastLesson) await expectEndOfLastLesson(page);
+      await (step.kind === 'practise' ? practise(page, id, CHOICES) : { read, check }[step.kind](page, id));
+      if (hasReview) await expectStanding(page, 2);
 
-      places.add(JSON.stringify(await page.getByTestId('continue').boundingBox()));
-      await page.getByTestId('continue').click();
+      const onward = page.getByTestId(step === CORE_STEPS.at(-1) ? 'to-closing' : 'continue');
+      places.add(JSON.stringify(await onward.boundingBox()));
+      await onward.click();
     });
   }
 
+  await expect(page.getByTestId('closing')).toBeVisible();
+  expect(await page.getByTestId('visitor-window').getAttribute('title')).toContain(CHOICES.words);
+  expect((await storedSiteOf(page)).left['opening-night']?.files[0]?.text).toContain(`nodePort: ${CHOICES.nodePort}`);
   expect([places.size, loads]).toEqual([1, 0]);
+
+  await page.getByTestId('lessons').click();
   await expect(page.getByTestId('course-progress')).toContainText(`${CORE_PATH.length} of ${LESSON_IDS.length} lessons finished`);
   await expect(page.getByTestId('course-core').locator('.outline-steps > a[data-state=done]')).toHaveCount(3 * CORE_TOPICS.length);
 });
