@@ -28,7 +28,9 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('a student goes through the whole core path with one button in one place, and finds their words in the last window', async ({ page }) => {
+test('a student goes through the whole core path with one button in one place, and finds their words in the last window', async ({
+  page,
+}) => {
   await openWorld(page, '?lang=en');
   await setSpeed(page, 'beats 256');
   let loads = 0;

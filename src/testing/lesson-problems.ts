@@ -1,4 +1,6 @@
 // Plays a built-in lesson from its start to its end, for the tests of the course.
+// Node loads this file itself, with its own copies of the lazy modules.
+import '#app/lessons/format/with-includes.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { runExperiments } from '#app/lessons/run/experiment.ts';
 import { tryOtherSolutions } from '#app/lessons/run/other-solutions.ts';

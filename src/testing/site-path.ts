@@ -1,4 +1,6 @@
 // Takes a student's site through the lessons of the core path, and wrecks it in seeded ways.
+// Node loads this file itself, with its own copies of the lazy modules.
+import '#app/lessons/format/with-includes.ts';
 import { Prng } from '#lib/base/prng.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { type LessonWork, trySolution } from '#app/lessons/run/restart.ts';

@@ -1,4 +1,6 @@
 // Plays a lesson as a student who strays in every task, and checks that there is always a way on.
+// Node loads this file itself, with its own copies of the lazy modules.
+import '#app/lessons/format/with-includes.ts';
 import { solutionInputs } from '#app/lessons/feedback/actions.ts';
 import { contextOf } from '#app/lessons/goals/check.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';

@@ -29,15 +29,16 @@ describe('a student who follows the solutions', () => {
   let lastWords: string | undefined;
 
   test.each(CORE_PATH)('enters %s with the site that they left, and finishes it', { timeout: TIMEOUT_MS }, async (id) => {
-    const { lesson, source } = enterSite(builtInLesson(id)!, stored, new Set(CORE_PATH))!;
+    const { lesson, source, replaced } = enterSite(builtInLesson(id)!, stored, new Set(CORE_PATH))!;
     const driver = hostDriver();
     const left = (await leftSiteOf(await finishLesson(lesson, driver), driver))!;
     // The first lesson's solution writes words, in place of which a student writes their own.
     const own = id === CORE_PATH[0] ? fitSite({ ...left, ...CHOICES }, { stage: 'pod', fixed: {} }) : left;
     stored = withLeftSite(stored, id, lesson.site!.start!, own);
 
-    expect(source).toBe('own');
     lastWords = await visitorsWords(driver);
+
+    expect({ source, replaced }).toEqual({ source: 'own', replaced: [] });
   });
 
   test('finds their words in the last window', () => {

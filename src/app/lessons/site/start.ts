@@ -57,9 +57,16 @@ function fitManifest(ownText: string, standardText: string, need: Need): string 
 /** Matches the lines of a Dockerfile or a script that do not change what the container does. */
 const HARMLESS_LINE = /^(?:$|#|EXPOSE \d+$|LABEL [^\\]*$)/;
 
-function instructionsOf(text: string): readonly string[] {
+/** Matches the ways to copy one file into the root folder, such as `ADD ./index.html /index.html`. */
+const SINGLE_COPY = /^(?:COPY|ADD) (?:\.\/)?([\w.]+) (?:\/\1|\/|\.\/?)$/;
+
+/** After FROM, the order of this Dockerfile's instructions decides only which layers a build reuses. */
+function instructionsOf(name: string, text: string): readonly (string | undefined)[] {
   const lines = text.split('\n').map((line) => line.trim().replaceAll(/\s+/g, ' '));
-  return lines.filter((line) => !HARMLESS_LINE.test(line));
+  const [first, ...others] = lines.filter((line) => !HARMLESS_LINE.test(line));
+  if (name !== 'Dockerfile') return [first, ...others];
+
+  return [first, ...others.map((line) => line.replace(SINGLE_COPY, 'COPY $1 /')).toSorted()];
 }
 
 const PRICE = /\$(?:PRICE\b|\{PRICE\})/;
@@ -75,7 +82,7 @@ function fitPage(own: string, standard: string): string {
 function fitText(own: string, { name, text: standard }: FileText, need: Need): string {
   if (name === MANIFEST) return fitManifest(own, standard, need);
   if (name === PAGE) return fitPage(own, standard);
-  return isSameValue(instructionsOf(own), instructionsOf(standard)) ? own : standard;
+  return isSameValue(instructionsOf(name, own), instructionsOf(name, standard)) ? own : standard;
 }
 
 /** Returns the start of a lesson for a site in any state. A site that already fits comes back as it is. */
