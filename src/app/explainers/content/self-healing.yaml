@@ -166,8 +166,8 @@ stops:
     view: &cluster { name: cluster }
     cause: node
     says:
-      en: node-2 is marked NotReady, and visitors avoid it. Its pod is not replaced yet.
-      zh-CN: node-2 被标为 NotReady，访客不再去那里，但它的 Pod 还没有被替换。
+      en: node-2 is marked NotReady, but its pod is not replaced yet.
+      zh-CN: node-2 被标为 NotReady，但它的 Pod 还没有被替换。
     goal:
       - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': Unknown } }
       - objects: { kind: pods, count: 3 }

@@ -87,7 +87,7 @@ stops:
     do:
       - apply: service.yaml
       - visitors: { service: site, rate: 3 }
-    view: { name: cluster, layers: [labels], without: [lanes, control-plane] }
+    view: { name: cluster, layers: [labels], without: [lanes] }
     lines: |
       selector:
         app: $KNOB(selector.app)
@@ -123,7 +123,7 @@ stops:
       - visitors: { service: site, rate: 0 }
       - run: kubectl exec client -- nslookup site.default.svc.cluster.local
     since: 2
-    view: &addresses { name: cluster, layers: [addresses], without: [lanes, control-plane] }
+    view: &addresses { name: cluster, layers: [addresses], without: [lanes] }
     subject: [ services/default/site ]
     play: [request_resolved]
     says:

@@ -61,6 +61,7 @@ stops:
       - run: ssh node-1 pkill -9 http-echo
     play: [machine_killed]
     view: &plain { name: cluster, without: [lanes, control-plane] }
+    cause: none
     subject: [dockerContainer]
     says:
       en: Docker was told to restart the site, and did. The blog stays dead.
@@ -75,14 +76,14 @@ stops:
       zh-CN: 运行容器的机器叫**节点**。拔掉 [node-1](nodes//node-1) 的电源，[node-2](nodes//node-2) 会接手吗？
     do:
       - fault: { type: nodeStop, node: node-1 }
-    until: nodeStop
-    play: [nodeStop]
+    until: wait_nodeGrace
+    play: [nodeStop, wait_nodeGrace]
     view: *plain
     cause: none
     subject: [nodes//node-1]
     says:
-      en: The site is lost with its machine. Nobody tells node-2, so it stays empty.
-      zh-CN: 机器一坏，网站也跟着停了。没有谁通知 node-2，它一直空着。
+      en: Visitors get no answer. Nobody tells node-2 about the site, so it stays empty.
+      zh-CN: 访客得不到应答。没有谁通知 node-2，它一直空着。
     goal:
       - not: { output: { of: ssh node-2 pgrep http-echo, matches: '\d' } }
 
@@ -117,8 +118,8 @@ stops:
       en: The control plane keeps comparing your order with what runs. Pull the plug of node-1 again.
       zh-CN: 控制平面会不断对比你的要求和实际情况。再拔一次 node-1 的电源。
     aside:
-      en: What you asked for is the **desired state**, and restoring it is **self-healing**. At first the silent node still counts as Ready, or able to work. Once it is marked NotReady, the pod **tolerates** that for five minutes. Then Kubernetes gives the pod up, or **evicts** it.
-      zh-CN: 你提出的要求叫**期望状态**，自动恢复到这个状态叫**自愈**。节点刚失联时仍被当作 Ready，也就是能正常工作。被标为 NotReady 之后，Pod 还会**容忍**五分钟。等不到，Kubernetes 就放弃这个 Pod，这叫**驱逐**。
+      en: Kubernetes waits that long in case the node returns. Then it gives the pod up, or **evicts** it. The Service drops the pod from its **endpoints** sooner, after about a minute.
+      zh-CN: Kubernetes 等这么久，是因为节点也许还会恢复。等不到，它就放弃这个 Pod，这叫**驱逐**。Service 则快一些，大约一分钟后就把它从**端点**里去掉了。
     poll:
       question:
         en: node-1 loses power again. What does Kubernetes do?
@@ -145,7 +146,7 @@ stops:
       - { when: { machine: node-2 }, fault: { type: nodeStop, node: node-2 } }
     since: 2
     play: [nodeStop, evictAndReplace, launch]
-    view: &cluster { name: cluster, layers: [control-plane] }
+    view: *managed
     unnamed: all
     cause: create
     subject: [newPods]
@@ -157,15 +158,14 @@ stops:
     measures:
       lost: { count: dead, of: site }
       left: { least: ready, of: site }
-      back: { last: ready, of: site }
     results:
       - seen: { lost: 0 }
         says: { en: No pod ran on $KNOB(machine). That was luck., zh-CN: $KNOB(machine) 上恰好没有 Pod，这只是运气好。 }
       - seen: { left: 0 }
-        says: { en: 'Visitors got no answer for $SEEN(back) s. Then Kubernetes started a new pod by itself.', zh-CN: 访客有 $SEEN(back) 秒得不到应答，之后 Kubernetes 自己启动了新 Pod。 }
+        says: { en: 'Visitors got no answer for six minutes. Then Kubernetes started a new pod by itself.', zh-CN: 访客有六分钟得不到应答，之后 Kubernetes 自己启动了新 Pod。 }
       - says:
-          en: '$SEEN(left|copy|copies) kept running, and after $SEEN(back) s there were $KNOB(copies) again.'
-          zh-CN: 有 $SEEN(left) 份一直在运行，$SEEN(back) 秒后又恢复到 $KNOB(copies) 份。
+          en: $SEEN(left|copy|copies) kept answering, until there were $KNOB(copies) again.
+          zh-CN: 有 $SEEN(left) 份一直在应答，后来又恢复到 $KNOB(copies) 份。
     turn:
       ask: { en: 'keep a copy running while another loses power.', zh-CN: 让网站的一份断电时，还有别的照常运行。 }
       seen: { lost: { min: 1 }, left: { min: 1 } }
@@ -179,8 +179,8 @@ stops:
       en: node-1 is back. From now on you only change [the order](deployments.apps/default/site), and Kubernetes does the rest.
       zh-CN: node-1 恢复了。今后你只管修改[要求](deployments.apps/default/site)，其余的交给 Kubernetes。
     aside:
-      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master.
-      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。
+      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master. Each new pod becomes an **endpoint** of the Service.
+      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 Service 的**端点**。
     label: { en: More copies, zh-CN: 多运行几份 }
     do:
       - fault: { type: nodeStart, node: node-1 }
@@ -202,7 +202,7 @@ stops:
           - fault: { type: nodeStart, node: node-1 }
           - run: kubectl set env deployment/site 'ECHO_TEXT=Open all night'
         since: 2
-        view: *cluster
+        view: *managed
         play: [launch, roundReplace]
         subject: [newPods]
         says:

@@ -12,6 +12,9 @@ function isResult(cue: Cue): boolean {
   return isSound && cause.kind !== 'command' && cause.kind !== 'restart';
 }
 
+/** A repaired workload looks as it did before, so only the cause shows who has repaired it. */
+export const isRepair = ({ kind, deed }: ClusterCause): boolean => kind === 'restart' || deed.code === 'replace';
+
 /**
  * Whether a motion has gone on from a cause to a result, so that recalling the cause would lead back to an earlier moment.
  *

@@ -4,7 +4,7 @@ import type { ClusterAnswer } from '#protocol/cluster.ts';
 import { backRowFont, backRowScale } from '#app/scenes/cluster/back-row.ts';
 import type { Size } from '#app/scenes/cluster/boxes.ts';
 import { cameraFor } from '#app/scenes/cluster/camera.ts';
-import { isOvertaken } from '#app/scenes/cluster/cause/recall.ts';
+import { isOvertaken, isRepair } from '#app/scenes/cluster/cause/recall.ts';
 import { type LaidOutMotion, type LaidOutScene, layOutAfter, layOutMotion } from '#app/scenes/cluster/frames.ts';
 import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { type ClusterScene, type SceneOptions, clusterScene } from '#app/scenes/cluster/scene.ts';
@@ -27,6 +27,8 @@ interface FittedClusterProps extends Omit<SceneOptions, 'room' | 'slots' | 'back
   readonly playing?: (Frame & { readonly motion: Motion }) | undefined;
   /** The picture illustrates a paragraph. */
   readonly hasText?: boolean;
+  /** The step on screen has asked for its cause by name. */
+  readonly isCauseNamed?: boolean;
   readonly controls?: ClusterControls | undefined;
   /** The height in px that the picture keeps when the lanes open. */
   readonly steadyHeightPx?: number | undefined;
@@ -65,11 +67,12 @@ function useEndedMotion(props: FittedClusterProps, frames: LaidOutMotion | undef
 }
 
 function restingScene(
-  { model, answer, hasText }: Pick<FittedClusterProps, 'model' | 'answer' | 'hasText'>,
+  { model, answer, hasText, isCauseNamed }: Pick<FittedClusterProps, 'model' | 'answer' | 'hasText' | 'isCauseNamed'>,
   options: SceneOptions,
   ended: Watched | undefined,
 ): LaidOutScene {
-  const dropsCause = ended && answer.cause && isOvertaken(answer.cause, ended.motion, hasText === true);
+  const isSubject = isCauseNamed && answer.cause && isRepair(answer.cause);
+  const dropsCause = ended && answer.cause && !isSubject && isOvertaken(answer.cause, ended.motion, hasText === true);
   const scene = clusterScene(model, dropsCause ? { ...answer, cause: undefined } : answer, options);
   return ended ? layOutAfter(ended.frames, scene, options.room) : { scene, layout: layOut(scene, options.room) };
 }
@@ -100,7 +103,7 @@ function useScale({ model, answer, playing, isForBackRow, ...options }: FittedCl
 }
 
 export const FittedCluster = memo(function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, hasText, controls, onLeastHeight, children } = props;
+  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, hasText, isCauseNamed, controls, onLeastHeight, children } = props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
@@ -124,8 +127,8 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   const frames = useMemo(() => motion && options && motionFrom(motion, options, memory), [motion, options, memory]);
   const ended = useEndedMotion(props, frames);
   const resting = useMemo(
-    () => (options && !frames ? restingScene({ model, answer, hasText }, { ...options, slots: memory.slots }, ended) : undefined),
-    [model, answer, hasText, options, frames, ended, memory],
+    () => (options && !frames ? restingScene({ model, answer, hasText, isCauseNamed }, { ...options, slots: memory.slots }, ended) : undefined),
+    [model, answer, hasText, isCauseNamed, options, frames, ended, memory],
   );
   const drawn = (snapshot && frames?.scenes.get(snapshot)) ?? resting;
   useEffect(() => drawn && remember(memory, drawn.scene), [drawn, memory]);

@@ -94,6 +94,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow, lanesCost }: Pic
   const { footprint: kept, heightPx: plannedHeightPx } = use(KeptRoomContext) ?? {};
   const mayBePost = useViewRules((rules) => rules.isIllustration || rules.hasIdleControlPlane);
   const hasText = useViewRules((rules) => rules.isIllustration);
+  const isCauseNamed = useViewRules((rules) => rules.cause !== undefined && rules.cause.kind === full.cause?.kind);
   const moment = useDeferredInDrag(useMemo(() => ({ model, answer, playing }), [model, answer, playing]));
 
   return (
@@ -107,6 +108,7 @@ function Picture({ onLeastHeight, steadyHeightPx, isForBackRow, lanesCost }: Pic
         kept,
         mayBePost,
         hasText,
+        isCauseNamed,
         isForBackRow,
         memory,
         onLeastHeight,
