@@ -5,7 +5,7 @@ import { Student } from './main-buttons.ts';
 import { answerCase, check, practise, read } from './path-steps.ts';
 import { expect, expectAccessible } from './support.ts';
 import { readLesson } from './walk/course.ts';
-import { openLessonAt, setSpeed, writeFile } from './world.ts';
+import { openLessonAt, setSpeed } from './world.ts';
 
 test.beforeEach(async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
@@ -38,7 +38,7 @@ test('a reader goes on touching after a step, and the next step has the explaine
 
   await page.getByTestId('cluster-workload').click();
   await page.getByTestId('thing-scaleUp').click();
-  await expect(page.getByTestId('chapter-console')).toContainText('kubectl scale deployment/web --replicas=4');
+  await expect(page.getByTestId('chapter-console')).toContainText('kubectl scale deployment/site --replicas=4');
   await expectStop(page, 2);
   await expect(page.getByTestId('touch-outcome')).toContainText('4 pods are running');
   await expect(page.getByTestId('cluster-pod')).toHaveCount(4);
@@ -82,13 +82,13 @@ test('someone who knows Docker skips its two topics with one press', async ({ pa
 
 test('the first topic is read by touching, practised and checked', async ({ page }) => {
   test.setTimeout(240_000);
-  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await openLessonAt(page, '?lesson=site-start&lang=en');
   await setSpeed(page, 'beats 256');
   await page.getByTestId('topic-step-read').click();
 
   expect(await read(page, 'what-is-kubernetes', 'touch')).toBeGreaterThanOrEqual(3);
   await page.getByTestId('continue').click();
-  await practise(page, 'first-pod');
+  await practise(page, 'site-start');
   await page.getByTestId('continue').click();
   await check(page, 'what-is-kubernetes');
 
@@ -108,6 +108,7 @@ test('a miss is explained and retried with another case, and what needed help go
   await page.getByTestId('check-task').click();
 
   const lesson = readLesson('check-flow');
+  await expect(page.getByTestId('lesson-hint')).toHaveText('Hint (costs the tick)');
   await page.getByTestId('lesson-hint').click();
   await setSpeed(page, 'beats 256');
   await new Student(page, lesson).finishTask(lesson.tasks[0]!);
@@ -116,18 +117,4 @@ test('a miss is explained and retried with another case, and what needed help go
 
   await page.getByTestId('check-retry').click();
   await expect(page).toHaveURL(/lesson=check-flow\.v1/);
-});
-
-test('the student’s own words are on their site in the later lessons', async ({ page }) => {
-  await openLessonAt(page, '?lesson=site-pod&lang=en');
-  await setSpeed(page, 'beats 256');
-  await writeFile(page, readLesson('site-pod').files[0]!.text.replace('Hello from my site', 'Ada’s bakery'));
-  await page.getByTestId('apply').click();
-  await page.getByTestId('lesson-next').click();
-
-  await openLessonAt(page, '?lesson=check-flow&lang=en');
-  await expect(page.getByTestId('lesson-title')).toContainText('Check');
-  await page.locator('[data-testid=cluster-pod][data-name^=site-][data-look=ready]').first().click();
-  await page.getByTestId('inspector-tab-yaml').click();
-  await expect(page.locator('#panel-inspector')).toContainText('Ada’s bakery');
 });

@@ -40,10 +40,10 @@ const APPLIES = [
   {
     limit: 'firstLesson',
     subject: 'the first lesson',
-    query: '?lesson=first-pod',
+    query: '?lesson=site-start',
     shown: ['lesson', 'topic-step'],
     button: 'apply',
-    answer: 'pod/hello created',
+    answer: 'pod/site created',
   },
 ] as const;
 
@@ -85,7 +85,7 @@ test('the first screen and the static pages need only their HTML, which is withi
   expectWithin('staticPage', `the largest static page, ${largest!.path}`, [largest!.path]);
 
   await holdBack(page, ({ pathname }) => !pathname.endsWith('.html'));
-  const firstPictures = { 'index.html': 'still', 'explain/en/flow.html': 'still', 'explain/en/index.html': 'core-first-pod' };
+  const firstPictures = { 'index.html': 'still', 'explain/en/flow.html': 'still', 'explain/en/index.html': 'core-site-start' };
   for (const [path, testId] of Object.entries(firstPictures)) {
     await page.goto(`./${path}`, { waitUntil: 'commit' });
     await expect(page.getByTestId(testId)).toBeVisible();

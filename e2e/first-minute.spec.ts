@@ -107,7 +107,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
     await main.click();
     await expect(page.getByTestId('topic-step')).toHaveAttribute('data-step', 'read');
     await page.getByTestId('topic-step-practise').click();
-    await expect(page.getByTestId('lesson')).toContainText('A first pod');
+    await expect(page.getByTestId('lesson')).toContainText('What will your site say?');
     await expect(narrator).toContainText('Read your task to begin');
     await expect(page.getByTestId('apply')).toBeEnabled();
     await settled(page);
@@ -165,9 +165,9 @@ test(
       await expect(page.getByRole('tab')).toHaveText(['Flow', 'Cluster', 'Scheduling', 'Node', 'Apps']);
     },
     'a lesson shows only the tabs and tools that it uses': async (page) => {
-      await openLessonAt(page, '?lesson=first-pod');
-      await expect(page.getByRole('tab')).toHaveText(['Flow']);
-      for (const id of ['faults', 'clusters', 'browser-toggle']) await expect(page.getByTestId(id)).toHaveCount(0);
+      await openLessonAt(page, '?lesson=site-start');
+      await expect(page.getByRole('tab')).toHaveText(['Flow', 'Cluster']);
+      for (const id of ['faults', 'clusters']) await expect(page.getByTestId(id)).toHaveCount(0);
     },
   }),
 );

@@ -164,7 +164,7 @@ for (const [name, press] of Object.entries({
 
 test('a lesson’s address shows nothing of the bare page', async ({ page }) => {
   await page.addInitScript(noteBarePage);
-  await page.goto('./?lesson=first-pod');
+  await page.goto('./?lesson=site-start');
   await expect(page.getByTestId('lesson')).toContainText('Task 1 of');
   expect(await noted(page)).toEqual([]);
 });

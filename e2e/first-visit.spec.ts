@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
-import { openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
+import { openLessonAt, openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
 
 /** Returns how many characters fit in a line of the terminal. */
 function terminalColumns(page: Page): Promise<number> {
@@ -44,12 +44,14 @@ test(
       }
       await page.keyboard.press('Escape');
     },
-    'a newcomer is led to the first lesson': async (page) => {
+    'a newcomer is led to the first explainer, and from there to its lesson': async (page) => {
       await page.getByTestId('first-lesson').click();
+      await expect(page.getByTestId('explainer')).toHaveAttribute('data-id', 'what-is-kubernetes');
+      await page.getByTestId('topic-step-practise').click();
       await expect(page.getByTestId('lesson')).toContainText('Task 1 of');
       await expect(page.getByTestId('narrator')).toContainText('Read your task to begin');
       await expect(page.getByTestId('first-lesson')).toHaveCount(0);
-      await expect(page.getByTestId('lesson-aim')).toContainText('Aim: ');
+      await expect(page.getByTestId('lesson-goal')).toHaveText('Goal: A pod runs with your words.');
     },
     'the task is left of the view, above fifteen lines of its file': async (page) => {
       await page.setViewportSize({ width: 1366, height: 768 });
@@ -110,8 +112,8 @@ test('in presenter mode on a small screen the inspector covers nothing, and a le
   expect((tile?.x ?? 0) + (tile?.width ?? 9_999)).toBeLessThanOrEqual(panel?.x ?? 0);
   await expectAccessible(page);
   await page.keyboard.press('Escape');
-  await page.getByTestId('first-lesson').click();
-  await expect(page.getByTestId('lesson')).toBeVisible();
+  await openLessonAt(page, '?lesson=site-start&presenter=on');
+  await page.getByTestId('lesson-hint').click();
   await page.getByTestId('lesson-show').click();
   await expect(page.getByTestId('lesson-learned')).toBeVisible({ timeout: 120_000 });
   expect((await page.getByTestId('panel-stage').boundingBox())?.height).toBeGreaterThan(600);

@@ -52,7 +52,7 @@ test('on a phone, the first paragraph is in sight, a question comes before its r
   await expect(page.getByTestId('cluster-ghost')).toHaveCount(1, SLOW);
 
   await page.locator('[data-testid=cluster-machine][data-name=node-2]').getByText('node-2').click();
-  await expect(stop.getByTestId('knob-result')).toContainText('node-2 上恰好没有服务', SLOW);
+  await expect(stop.getByTestId('knob-result')).toContainText('node-2 上恰好没有 Pod', SLOW);
 });
 
 test('a teacher tries the class’s value, and the clicker goes on from the prepared demo', async ({ page }) => {
@@ -60,14 +60,14 @@ test('a teacher tries the class’s value, and the clicker goes on from the prep
   expect(await clickOnce(page, 'PageDown')).toBe('1-done-0');
   await expect(page.getByTestId('cluster-endpoints')).toContainText('3');
 
-  await page.getByRole('radio', { name: 'app=wbe' }).check();
+  await page.getByRole('radio', { name: 'app=stie' }).check();
   await expect(page.getByTestId('knob-result')).toContainText('has no endpoints', SLOW);
-  await expect(page.getByTestId('demo-lines')).toContainText('app: wbe');
+  await expect(page.getByTestId('demo-lines')).toContainText('app: stie');
   await expect(page.getByTestId('cluster-endpoints')).not.toContainText('3');
   await expectAccessible(page);
 
   await page.keyboard.press('PageDown');
-  await expect.poll(() => stopOf(page), SLOW).toBe('2-question-0');
+  await expect.poll(() => stopOf(page), SLOW).toBe('2-done-0');
   await expect(page.getByTestId('cluster-endpoints')).toContainText('3');
   await expect(page.getByTestId('demo-knobs')).toHaveCount(0);
 });

@@ -3,7 +3,7 @@ import { expect } from './support.ts';
 import { expectNothingToUndo, openLessonAt, setSpeed } from './world.ts';
 
 test('a lesson starts with few controls, and gains each when it has something to do', async ({ page }) => {
-  await openLessonAt(page, '?lesson=first-pod&lang=en');
+  await openLessonAt(page, '?lesson=site-start&lang=en');
   await setSpeed(page, 'beats 256');
   await expect(page.getByTestId('apply')).toBeVisible();
   const controls = page
@@ -12,7 +12,7 @@ test('a lesson starts with few controls, and gains each when it has something to
   expect(await controls.count()).toBeLessThanOrEqual(7);
 
   await page.getByTestId('lesson-more').press('ArrowDown');
-  for (const testId of ['lesson-restart-task', 'lesson-task-1', 'lesson-task-5'])
+  for (const testId of ['lesson-restart-task', 'lesson-task-1', 'lesson-task-3'])
     await expect(page.getByRole('menu').getByTestId(testId)).toBeVisible();
   await page.keyboard.press('Escape');
 

@@ -60,11 +60,10 @@ async function typeCommand(page: Page, command: string): Promise<void> {
   await page.getByTestId('key-run').tap();
 }
 
-test('the first lesson is finished on a phone by touch', async ({ page }) => {
+test('a lesson is finished on a phone by touch', async ({ page }) => {
   const tap = (testId: string): Promise<void> => page.getByTestId(testId).tap();
   await page.addInitScript(() => sessionStorage.setItem('wheelhouse.pace', 'beats 256'));
-  await openPage(page);
-  await tap('first-lesson');
+  await openPage(page, '?lesson=first-pod');
   await expect(page.getByTestId('lesson')).toContainText('Task 1 of 5');
   await expect(page.getByTestId('apply')).toBeInViewport();
   const editor = page.getByTestId('plain-editor');

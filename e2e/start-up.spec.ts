@@ -100,14 +100,14 @@ test('a lesson’s link downloads the lesson beside the simulator, and a verdict
   await expect.poll(downloadedFeatures).toEqual(expect.arrayContaining(['re2js', 'inspector']));
 });
 
-test('a lesson that is chosen during the download starts when the simulator has arrived', async ({ page }) => {
+test('a course that is chosen during the download starts when the simulator has arrived', async ({ page }) => {
   const workers: string[] = [];
   page.on('worker', (worker) => workers.push(worker.url()));
   const releaseSimulator = await holdBack(page, /assets\/worker-/);
   await openPage(page);
-  await Promise.all([page.waitForResponse(/start-lesson/), page.getByTestId('first-lesson').click()]);
+  await Promise.all([page.waitForResponse(/what-is-kubernetes/), page.getByTestId('first-lesson').click()]);
   releaseSimulator();
-  await expect(page.getByTestId('lesson')).toContainText('Task 1 of');
+  await expect(page.getByTestId('explainer-figure')).toHaveAttribute('data-status', 'shown');
   // The editor has workers of its own.
   expect(workers.filter((url) => url.includes('assets/worker-'))).toHaveLength(1);
 });

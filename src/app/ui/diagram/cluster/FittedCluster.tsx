@@ -103,7 +103,21 @@ function useScale({ model, answer, playing, isForBackRow, ...options }: FittedCl
 }
 
 export const FittedCluster = memo(function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, hasText, isCauseNamed, controls, onLeastHeight, children } = props;
+  const {
+    model,
+    answer,
+    choices,
+    showSystem,
+    showsCauses,
+    selected,
+    kept,
+    mayBePost,
+    hasText,
+    isCauseNamed,
+    controls,
+    onLeastHeight,
+    children,
+  } = props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);
@@ -127,7 +141,8 @@ export const FittedCluster = memo(function FittedCluster(props: FittedClusterPro
   const frames = useMemo(() => motion && options && motionFrom(motion, options, memory), [motion, options, memory]);
   const ended = useEndedMotion(props, frames);
   const resting = useMemo(
-    () => (options && !frames ? restingScene({ model, answer, hasText, isCauseNamed }, { ...options, slots: memory.slots }, ended) : undefined),
+    () =>
+      options && !frames ? restingScene({ model, answer, hasText, isCauseNamed }, { ...options, slots: memory.slots }, ended) : undefined,
     [model, answer, hasText, isCauseNamed, options, frames, ended, memory],
   );
   const drawn = (snapshot && frames?.scenes.get(snapshot)) ?? resting;
