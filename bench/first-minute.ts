@@ -34,7 +34,7 @@ spec:
 const SCENARIOS = {
   deployment: { search: '', fileText: 'kind: Deployment', addition: '', answer: 'deployment.apps/web created' },
   service: { search: '', fileText: 'kind: Deployment', addition: SERVICE, answer: 'service/web created' },
-  lesson: { search: '?lesson=first-pod', fileText: 'name: hello', addition: '', answer: 'pod/hello created' },
+  lesson: { search: '?lesson=site-start', fileText: 'name: site', addition: '', answer: 'pod/site created' },
 } as const satisfies Record<string, Scenario>;
 
 type Link = Pick<SlowLink, 'start' | 'stop' | 'sent'>;

@@ -36,7 +36,7 @@ async function practiceSeconds(page: Page, site: string): Promise<number> {
 }
 
 async function linkSeconds(page: Page, site: string): Promise<number> {
-  await page.goto(`${site}?lesson=first-pod`, { waitUntil: 'commit' });
+  await page.goto(`${site}?lesson=site-start`, { waitUntil: 'commit' });
   return (await answerMs(page)) / 1000;
 }
 

@@ -4,41 +4,41 @@ cases:
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
       - fault: { type: componentStop, component: kube-scheduler }
     situation:
-      en: The Deployment `shop` has two running pods. The scheduler has stopped, and everything else works.
-      zh-CN: Deployment `shop` 有两个正在运行的 Pod。调度器停了，其他部分都正常。
+      en: The Deployment `shop` has two pods. The scheduler has stopped.
+      zh-CN: Deployment `shop` 有两个 Pod。调度器停了。
     prediction:
       ask:
         en: You delete one of the pods. What happens next?
         zh-CN: 你删除其中一个 Pod。接下来会怎样？
       options:
-        - text: { en: No new pod is created, zh-CN: 不会创建新的 Pod }
+        - text: { en: No pod is created, zh-CN: 不会创建新 Pod }
           because:
             en: The ReplicaSet is one pod short, and its controller still works.
             zh-CN: ReplicaSet 少了一个 Pod，而它的控制器还在工作。
-        - text: { en: A new pod runs on the node of the old one, zh-CN: 新 Pod 在旧 Pod 的节点上运行 }
+        - text: { en: A new pod runs in its place, zh-CN: 新 Pod 在原处运行 }
           because:
             en: A new pod does not inherit a node. It needs the scheduler, like any other.
             zh-CN: 新 Pod 不会继承节点，它和别的 Pod 一样需要调度器。
-        - text: { en: 'A new pod is created, but does not run', zh-CN: 有了新 Pod，但运行不起来 }
+        - text: { en: A new pod only waits, zh-CN: 新 Pod 只能干等着 }
           right: true
           because:
-            en: A controller creates the pod, and it then waits for the scheduler to pick a node.
-            zh-CN: 控制器创建了 Pod，然后它就等着调度器来选节点。
+            en: A controller still creates it.
+            zh-CN: 控制器照样会创建它。
     reasons:
-      - text: { en: The scheduler is the part that creates pods, zh-CN: Pod 是由调度器创建的 }
+      - text: { en: The scheduler creates pods, zh-CN: Pod 由调度器创建 }
         because:
           en: The scheduler only picks a node for a pod that already exists.
           zh-CN: 调度器只为已经存在的 Pod 挑选节点。
-      - text: { en: 'A controller creates pods, and the scheduler picks nodes', zh-CN: 控制器创建 Pod，调度器挑选节点 }
+      - text: { en: The scheduler only picks nodes, zh-CN: 调度器只负责挑节点 }
         right: true
         because:
-          en: Each part does one job, so the work gets as far as the part that is missing.
-          zh-CN: 每个部分只做一件事，所以工作会停在缺席的那个部分面前。
-      - text: { en: The scheduler is the part that starts a pod’s containers, zh-CN: Pod 里的容器是由调度器启动的 }
+          en: The work gets as far as the missing part.
+          zh-CN: 工作会进行到缺席的那个组件为止。
+      - text: { en: The scheduler starts containers, zh-CN: 容器由调度器来启动 }
         because:
           en: The kubelet starts containers. It cannot begin until the pod has been given its node.
           zh-CN: 启动容器的是 kubelet，但要等 Pod 分到它的节点上才能开始。
-      - text: { en: A kubelet replaces the pods that its node has lost, zh-CN: 节点上少了 Pod，kubelet 会自己补上 }
+      - text: { en: A kubelet replaces its lost pods, zh-CN: kubelet 会补上丢的 Pod }
         because:
           en: A kubelet runs the pods that it is given. It does not count a Deployment’s pods.
           zh-CN: kubelet 只运行分给它的 Pod，不管 Deployment 的 Pod 够不够数。
@@ -64,16 +64,16 @@ cases:
         en: You create a Deployment `shop`, and also a single pod `solo`. What runs?
         zh-CN: 你创建了 Deployment `shop`，又单独创建了一个 Pod `solo`。哪些会运行起来？
       options:
-        - text: { en: Only solo, zh-CN: 只有 solo }
+        - text: { en: Only the pod solo, zh-CN: 只有 Pod solo }
           right: true
           because:
             en: You created `solo` yourself. Nobody is there to create the pod of `shop`.
             zh-CN: '`solo` 是你自己创建的，而 `shop` 的 Pod 没有谁来创建。'
-        - text: { en: Both solo and a pod of shop, zh-CN: solo 和 shop 的 Pod 都会 }
+        - text: { en: The pods of both, zh-CN: 两者的 Pod 都会 }
           because:
             en: A Deployment is only a record until controllers make a ReplicaSet and pods for it.
             zh-CN: 在控制器为它创建 ReplicaSet 和 Pod 之前，Deployment 只是一条记录。
-        - text: { en: Nothing, zh-CN: 都不会 }
+        - text: { en: No pod of either kind, zh-CN: 两者的 Pod 都不会 }
           because:
             en: A pod that exists needs only the scheduler and a kubelet, and both work.
             zh-CN: 已经存在的 Pod 只需要调度器和 kubelet，它们都正常。

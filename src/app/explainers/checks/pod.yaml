@@ -14,40 +14,40 @@ cases:
               - name: admin
                 image: nginx:1.27
     situation:
-      en: A cluster has two empty nodes. Your file asks for one pod with two containers. Each is a web server that wants to listen on port 80.
-      zh-CN: 集群有两个空节点。你的文件要求运行一个 Pod，里面有两个容器，都是想监听 80 端口的 Web 服务器。
+      en: One pod has two web servers. Both want to listen on port 80.
+      zh-CN: 一个 Pod 里有两个 Web 服务器，都想监听 80 端口。
     prediction:
       ask:
-        en: You apply the file. What happens to the two servers?
-        zh-CN: 你应用这个文件。这两个服务器会怎样？
+        en: You start the pod. What happens?
+        zh-CN: 你启动这个 Pod，会怎样？
       options:
-        - text: { en: 'One runs, and the other fails', zh-CN: 一个运行，另一个失败 }
+        - text: { en: 'One runs, and one fails', zh-CN: 一个运行，另一个失败 }
           right: true
           because:
-            en: The first takes port 80 of the pod’s address, and the second finds it in use.
-            zh-CN: 第一个占用了 Pod 地址上的 80 端口，第二个就用不了了。
-        - text: { en: 'Both run, on the same node', zh-CN: 两个都运行，在同一节点上 }
+            en: The second finds port 80 in use.
+            zh-CN: 第二个发现 80 端口已被占用。
+        - text: { en: 'Both run, on one node', zh-CN: 两个都运行，在同一节点 }
           because:
             en: They would if they used different ports.
             zh-CN: 要是用不同的端口，就会这样。
-        - text: { en: 'Both run, on different nodes', zh-CN: 两个都运行，在不同节点上 }
+        - text: { en: 'Both run, on two nodes', zh-CN: 两个都运行，各占一个节点 }
           because:
             en: A pod is never split between nodes, even if its containers get in each other’s way.
             zh-CN: 就算容器互相妨碍，Pod 也不会被拆到不同的节点上。
     reasons:
-      - text: { en: Each container has an address of its own, zh-CN: 每个容器都有自己的地址 }
+      - text: { en: Each container has its own address, zh-CN: 每个容器都有自己的地址 }
         because:
           en: The address belongs to the pod, not to a container.
           zh-CN: 地址属于 Pod，不属于某个容器。
-      - text: { en: Kubernetes spreads containers over the free nodes, zh-CN: Kubernetes 会把容器分散到空闲的节点上 }
+      - text: { en: Containers are spread over nodes, zh-CN: 容器会分散到各个节点 }
         because:
           en: It can spread pods, but never the containers of one pod.
           zh-CN: 它可以分散 Pod，但不会分散同一个 Pod 里的容器。
-      - text: { en: Only one container of a pod can run at a time, zh-CN: 一个 Pod 同一时间只能运行一个容器 }
+      - text: { en: A pod runs one container at a time, zh-CN: Pod 一次只运行一个容器 }
         because:
           en: They all run together. Only the port is the trouble here.
           zh-CN: 它们是一起运行的，这里的问题只出在端口上。
-      - text: { en: The containers of a pod share one address, zh-CN: 同一个 Pod 里的容器共用一个地址 }
+      - text: { en: A pod’s containers share an address, zh-CN: Pod 里的容器共用地址 }
         right: true
         because:
           en: At one address, each port can lead to only one program.
@@ -62,8 +62,8 @@ cases:
       - output: { of: kubectl get pod shop, contains: 1/2 }
       - output: { of: kubectl logs shop -c admin, contains: in use }
     says:
-      en: One server has port 80. The other keeps failing, because the port is in use.
-      zh-CN: 一个服务器占用了 80 端口，另一个因为端口被占而不断失败。
+      en: One server has port 80, and the other keeps failing.
+      zh-CN: 一个服务器占着 80 端口，另一个不断失败。
 
   - cluster: { nodes: 1 }
     setup:
@@ -85,7 +85,7 @@ cases:
           because:
             en: Inside a pod, `localhost` means that pod.
             zh-CN: 在 Pod 里，`localhost` 指的就是这个 Pod。
-        - text: { en: 'Either, by chance', zh-CN: 不一定，两个都有可能 }
+        - text: { en: 'Either one, by chance', zh-CN: 不一定，看运气 }
           because:
             en: The pods share a node, but not a `localhost`.
             zh-CN: 这两个 Pod 共用节点，但不共用 `localhost`。

@@ -4,23 +4,23 @@ cases:
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
       - run: kubectl expose deployment shop --port=80
     situation:
-      en: 'The Service `shop` has the selector `app: shop`. It sends requests to the two pods of a Deployment.'
-      zh-CN: 'Service `shop` 的选择算符是 `app: shop`，它把请求发给一个 Deployment 的两个 Pod。'
+      en: 'The Service `shop` selects `app: shop`, and so a Deployment’s two pods.'
+      zh-CN: 'Service `shop` 选择 `app: shop`，选中了一个 Deployment 的两个 Pod。'
     prediction:
       ask:
-        en: 'You start one more web server by hand: the pod `test`, with the label `app: shop`. Which pods get requests?'
-        zh-CN: '你又手动启动了一个 Web 服务器：Pod `test`，带有标签 `app: shop`。哪些 Pod 会收到请求？'
+        en: You start a pod `test` by hand, with that label. Which pods get requests?
+        zh-CN: 你手动启动一个带同样标签的 Pod `test`。哪些 Pod 会收到请求？
       options:
-        - text: { en: Only the two old pods, zh-CN: 只有原来的两个 }
+        - text: { en: Only the old two, zh-CN: 只有原来的两个 }
           because:
             en: The Service takes every matching pod, whoever made it and whenever.
             zh-CN: 只要符合选择算符，不管是谁、在什么时候创建的，Service 都会用它。
-        - text: { en: All three pods, zh-CN: 三个 Pod 都会 }
+        - text: { en: All three of them, zh-CN: 三个 Pod 都会 }
           right: true
           because:
             en: The new pod matches the selector, so it gets its share.
             zh-CN: 新 Pod 符合选择算符，所以也会分到请求。
-        - text: { en: Only the new pod, zh-CN: 只有新的那个 }
+        - text: { en: Only the new one, zh-CN: 只有新的那一个 }
           because:
             en: The old pods still have the label, so they stay in the Service.
             zh-CN: 原来的 Pod 还带着这个标签，所以仍在 Service 里。
@@ -29,19 +29,19 @@ cases:
         because:
           en: A Service knows nothing about Deployments. It sees only pods and their labels.
           zh-CN: Service 并不知道 Deployment，它只看 Pod 和它们的标签。
-      - text: { en: A Service fixes its list of pods when it is created, zh-CN: Service 创建时就定下了 Pod 名单 }
+      - text: { en: A Service’s list of pods is fixed, zh-CN: Service 的 Pod 名单是固定的 }
         because:
           en: The list changes whenever pods come or go. That is why callers can rely on it.
           zh-CN: Pod 一有增减，名单就会更新，调用方才能放心用它。
-      - text: { en: A Service takes every pod that runs the same image, zh-CN: 镜像相同的 Pod，Service 都会用 }
+      - text: { en: A Service goes by a pod’s image, zh-CN: Service 是按镜像找 Pod 的 }
         because:
           en: The image does not matter. Without the label, `test` would get no requests.
           zh-CN: '这和镜像无关。没有 `app: shop`，`test` 就收不到请求。'
-      - text: { en: A Service keeps looking for pods with the label, zh-CN: Service 一直在按标签找 Pod }
+      - text: { en: A Service goes by labels alone, zh-CN: Service 只按标签找 Pod }
         right: true
         because:
-          en: The label is all that connects a Service with its pods.
-          zh-CN: Service 和 Pod 之间，全靠标签联系。
+          en: It does not care who made a pod.
+          zh-CN: 它不关心 Pod 是谁创建的。
     do:
       - run: kubectl run test --image=nginx:1.27 --labels=app=shop
     view: { name: cluster, layers: [labels], without: [lanes] }
@@ -49,14 +49,15 @@ cases:
     goal:
       output: { of: "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^(?:shop-\S+ )*test(?: shop-\S+)*$' }
     says:
-      en: The pod test has the label, so the Service now sends requests to three pods.
-      zh-CN: test 带着这个标签，所以 Service 现在把请求发给三个 Pod。
+      en: The Service now sends requests to three pods.
+      zh-CN: Service 现在把请求转给三个 Pod。
 
   - cluster: { nodes: 2 }
     setup:
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
       - run: kubectl expose deployment shop --port=80
       - run: kubectl run client --image=busybox:1.36 -- sleep infinity
+      - run: kubectl exec client -- wget -qO- http://shop
     situation:
       en: The Deployment `shop` has two pods. The pod `client` calls them at `http://shop`, through the Service `shop`.
       zh-CN: Deployment `shop` 有两个 Pod。Pod `client` 通过 Service `shop`，用 `http://shop` 访问它们。

@@ -14,41 +14,41 @@ cases:
     setup:
       - apply: blog.yaml
     situation:
-      en: The file `blog.yaml` asks for a pod named `blog`. You have applied it, and the pod runs on one of two nodes.
-      zh-CN: 文件 `blog.yaml` 要求运行一个名叫 `blog` 的 Pod。你已经应用过它，这个 Pod 正在两个节点中的一个上运行。
+      en: You have applied `blog.yaml`, and its pod runs.
+      zh-CN: 你应用了 `blog.yaml`，它的 Pod 正在运行。
     prediction:
       ask:
         en: You apply the same file again, unchanged. What runs afterwards?
         zh-CN: 你把这个文件原样再应用一次。之后运行着什么？
       options:
-        - text: { en: 'Two pods, one on each node', zh-CN: 两个 Pod，每个节点一个 }
+        - text: { en: A second pod as well, zh-CN: 又多了一个 Pod }
           because:
             en: The file asks for one pod named `blog`, however often you send it.
             zh-CN: 不管发送多少次，文件要的都只是一个名叫 `blog` 的 Pod。
         - text: { en: The same pod as before, zh-CN: 还是原来那个 Pod }
           right: true
           because:
-            en: What the file asks for is already there, so nothing needs to change.
-            zh-CN: 文件要的东西已经有了，什么都不用改。
-        - text: { en: A new pod in place of the old one, zh-CN: 一个新 Pod，旧的被换掉 }
+            en: It is there already.
+            zh-CN: 文件要的东西已经有了。
+        - text: { en: A new pod in its place, zh-CN: 换成了一个新 Pod }
           because:
             en: The running pod already matches the file, so Kubernetes leaves it alone.
             zh-CN: 正在运行的 Pod 已经符合文件的要求，Kubernetes 不会动它。
     reasons:
-      - text: { en: A file is an order to start one more program, zh-CN: 文件是一道“再启动一个”的命令 }
+      - text: { en: A file orders one more start, zh-CN: 文件是“再启动一个”的命令 }
         because:
           en: A file describes a result. For a second pod, you must ask for one with another name.
           zh-CN: 文件描述的是结果。想要第二个 Pod，得换个名字再要一个。
       - text: { en: A file says what should exist, zh-CN: 文件说的是应该有什么 }
         right: true
         because:
-          en: Kubernetes compares what you ask for with what exists, and acts only on a difference.
-          zh-CN: Kubernetes 把你的要求和现状对比，有差别才动手。
-      - text: { en: Each file can be applied only once, zh-CN: 每个文件只能应用一次 }
+          en: Kubernetes acts only on a difference.
+          zh-CN: 只有实际情况和文件不一致，Kubernetes 才会动手。
+      - text: { en: A file works only once, zh-CN: 每个文件只能用一次 }
         because:
           en: You can apply a file as often as you like. Kubernetes checks it each time.
           zh-CN: 文件想应用几次都可以，Kubernetes 每次都会检查。
-      - text: { en: Applying always begins by clearing the old away, zh-CN: 应用文件时总是先清掉旧的 }
+      - text: { en: Applying first clears the old away, zh-CN: 应用时总是先清掉旧的 }
         because:
           en: Applying keeps whatever already matches the file.
           zh-CN: 应用文件时，已经符合要求的东西都会保留。
@@ -69,8 +69,8 @@ cases:
       - fault: { type: nodeStop, node: node-1 }
       - run: sleep 60
     situation:
-      en: A cluster has two nodes. node-1 lost power a while ago, and is still off. node-2 and the control plane are fine.
-      zh-CN: 集群有两个节点。node-1 前一阵断了电，现在还关着。node-2 和控制平面都正常。
+      en: node-1 has no power. node-2 is fine.
+      zh-CN: node-1 断电了，node-2 一切正常。
     prediction:
       ask:
         en: You ask for a pod named `shop`, and name no node. What happens?
@@ -80,11 +80,11 @@ cases:
           because:
             en: The pod is not meant for any particular node. One working node is enough.
             zh-CN: 这个 Pod 并没有指定给哪个节点，有一个正常的节点就够了。
-        - text: { en: You are asked to choose a node, zh-CN: 系统让你选一个节点 }
+        - text: { en: You must choose a node, zh-CN: 你必须选一个节点 }
           because:
             en: Choosing the machine is work that Kubernetes does for you.
             zh-CN: 挑机器这件事，Kubernetes 会替你做。
-        - text: { en: It starts on node-2, zh-CN: 它在 node-2 上启动 }
+        - text: { en: It starts on node-2 by itself, zh-CN: 它自己在 node-2 上启动 }
           right: true
           because:
             en: You say what should run, and Kubernetes finds a working node for it.

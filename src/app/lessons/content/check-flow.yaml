@@ -28,6 +28,10 @@ tasks:
       - objects: { kind: deployment, name: wiki, where: { spec.replicas: $COUNT } }
       - objects: { kind: pods, selector: app=wiki, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT, every: true }
     hints:
+      - when: { ran: { command: 'kubectl run' } }
+        text:
+          en: Nothing would replace a pod that you start by hand.
+          zh-CN: 手动启动的 Pod，删掉以后没有谁会来补。
       - text:
           en: Do not start the pods yourself. Tell the Deployment how many you want, with a command or on its card in the view.
           zh-CN: 不用自己去启动 Pod。用命令，或者点击视图里的 Deployment，告诉它你想要几个。

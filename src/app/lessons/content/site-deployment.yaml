@@ -153,6 +153,10 @@ tasks:
       en: Your file and the cluster both have two replicas.
       zh-CN: 文件里和集群里都是两个副本。
     hints:
+      - when: { ran: { command: scale } }
+        text:
+          en: That changed only the cluster. The next Apply would undo it, so change the file too.
+          zh-CN: 这样只改了集群，下次应用文件又会变回去。请把文件也改过来。
       - text:
           en: 'Write `replicas: 2`, and apply the file.'
           zh-CN: '写成 `replicas: 2`，再应用文件。'

@@ -25,6 +25,14 @@ tasks:
       en: '`visitor` gets your words.'
       zh-CN: '`visitor` 取到你写的话。'
     hints:
+      - when: { ran: { command: '[ /]IP:' } }
+        text:
+          en: IP stands for your site’s address. Write the four numbers below `site` in the view in its place.
+          zh-CN: IP 代表网站的地址，要换成视图里 `site` 下面的那四段数字。
+      - when: { ran: { command: 'visitor .*localhost' } }
+        text:
+          en: In `visitor`, localhost is `visitor` itself. Call your site’s address.
+          zh-CN: 在 `visitor` 里，localhost 指的是它自己。请访问网站的地址。
       - text:
           en: '`exec` runs a command in a pod, and `curl` fetches a page. In place of IP, write the address of `site`, which begins with `10.244`.'
           zh-CN: '`exec` 在 Pod 里运行命令，`curl` 用来获取网页。把 IP 换成 `site` 的地址，它以 `10.244` 开头。'
@@ -34,6 +42,7 @@ tasks:
       run: kubectl exec visitor -- curl 10.244.2.91:5678
     nearMisses:
       - actions: { run: kubectl exec visitor -- curl 10.244.2.91 }
+      - actions: { run: 'kubectl exec visitor -- curl IP:5678' }
       - actions: { run: 'kubectl exec visitor -- curl localhost:5678' }
     learned:
       en: Any pod can reach another by its IP address.
@@ -91,6 +100,10 @@ tasks:
         text:
           en: 'The pod exists again with one container, and cannot gain another. Type `$ kubectl delete pod site` and then apply the file with both.'
           zh-CN: Pod 又只带着一个容器建好了，而它不能再添容器。先输入 `$ kubectl delete pod site`，再应用写有两个容器的文件。
+      - when: { objects: { kind: pod, name: site, where: { 'spec.containers[name=helper].env': { exists: true } } } }
+        text:
+          en: Your words have moved into `helper`. Put `env` back under the first container, type `$ kubectl delete pod site` and apply again.
+          zh-CN: 你的话跑到 `helper` 里去了。把 `env` 放回第一个容器下面，输入 `$ kubectl delete pod site`，再重新应用。
       - text:
           en: 'Put four spaces before `- name: helper`, and six before `image: nginx:1.27`. With more, the lines would belong to `env`.'
           zh-CN: '`- name: helper` 前面是四个空格，`image: nginx:1.27` 前面是六个。缩进再多，这两行就归到 `env` 下面去了。'
@@ -126,6 +139,18 @@ tasks:
       en: '`helper` gets your words, without using an IP address.'
       zh-CN: 不用 IP 地址，让 `helper` 取到你写的话。
     hints:
+      - when: { ran: { command: '-- COMMAND' } }
+        text:
+          en: COMMAND stands for what `helper` should run. Earlier, you fetched your words with `curl`.
+          zh-CN: COMMAND 代表要让 `helper` 运行的命令。之前你是用 `curl` 取到那句话的。
+      - when: { ran: { command: 'visitor .*localhost' } }
+        text:
+          en: That ran in `visitor`, which has its own localhost. Run it in `helper`.
+          zh-CN: 这条命令是在 `visitor` 里运行的，它有自己的 localhost。请改在 `helper` 里运行。
+      - when: { ran: { command: 'helper .*localhost/?$' } }
+        text:
+          en: Without a port, you call port 80, where `helper` itself answers. Your site listens on 5678.
+          zh-CN: 不写端口就是访问 80 端口，应答的是 `helper` 自己。你的网站监听的是 5678。
       - text:
           en: Both containers share one address. Which name means “my own address”? The port is still 5678.
           zh-CN: 两个容器共用一个地址。哪个名字表示“我自己的地址”？端口仍然是 5678。

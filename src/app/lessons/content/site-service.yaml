@@ -79,6 +79,10 @@ tasks:
       en: '`visitor` gets your words, without using any IP address.'
       zh-CN: 不用任何 IP 地址，让 `visitor` 取到你写的话。
     hints:
+      - when: { ran: { command: 'site:(5678|3\d{4})' } }
+        text:
+          en: The Service’s name goes with its `port`. `targetPort` belongs to the pods, and `nodePort` to the nodes.
+          zh-CN: Service 的名字要配它的 `port`。`targetPort` 是 Pod 上的，`nodePort` 是节点上的。
       - text:
           en: Inside the cluster, a Service’s name is an address. Callers use its `port`, and not its `targetPort`.
           zh-CN: 在集群内部，Service 的名字就是地址。要访问的是它的 `port`，而不是 `targetPort`。

@@ -74,16 +74,24 @@ tasks:
 
   - title: { en: Be its first visitor, zh-CN: 做它的第一位访客 }
     ask:
-      en: 'Open a tunnel from your computer, with that number as PORT: `$ kubectl port-forward site 8080:PORT` Then visit `open http://localhost:8080`'
-      zh-CN: 从你的电脑开一条隧道，把 PORT 换成刚才的数字：`$ kubectl port-forward site 8080:PORT` 然后访问 `open http://localhost:8080`
+      en: 'Open a tunnel from your computer, with that number as PORT: `$ kubectl port-forward site 8080:PORT`. Then visit `open http://localhost:8080`'
+      zh-CN: 从你的电脑开一条隧道，把 PORT 换成刚才的数字：`$ kubectl port-forward site 8080:PORT`。然后访问 `open http://localhost:8080`
     view: cluster
     wanted:
       en: Your words are in the browser.
       zh-CN: 浏览器里出现你写的话。
     hints:
+      - when: { ran: { command: ':PORT' } }
+        text:
+          en: PORT stands for your site’s port. Write the number from the log in its place, 5678.
+          zh-CN: PORT 代表网站的端口，要换成日志里的那个数字，也就是 5678。
+      - when: [{ visited: { url: localhost } }, { not: { ran: { command: 'port-forward .* 8080:5678' } } }]
+        text:
+          en: No tunnel leads from port 8080 to your site’s port yet. Open it first, and then visit again.
+          zh-CN: 还没有隧道把 8080 端口连到网站的端口。先打开隧道，再访问一次。
       - text:
-          en: 'The command keeps running while the tunnel is open. If it has the wrong port, end it with Ctrl+C.'
-          zh-CN: 隧道开着时，命令会一直运行。端口写错了，就按 Ctrl+C 结束它。
+          en: 'The command keeps running while the tunnel is open. If it has the wrong port, press Stop below it.'
+          zh-CN: 隧道开着时，命令会一直运行。端口写错了，就点击它下面的“停止”。
       - text:
           en: Type `$ kubectl port-forward site 8080:5678` and then click the address.
           zh-CN: 输入 `$ kubectl port-forward site 8080:5678`，再点击上面的地址。

@@ -227,3 +227,8 @@ test('a right file is refused because its pod has been started without the helpe
   await act('kubectl delete pod forum');
   expect(await act(withHelper)).toBe('solved');
 });
+
+test('a placeholder that is typed as it stands in the task is named', async () => {
+  const { act } = await openTask('site-pod', 1);
+  expect(await act('kubectl exec visitor -- curl IP:5678')).toMatchObject(because('IP stands for'));
+});

@@ -56,6 +56,12 @@ export async function fittingHint(
   return undefined;
 }
 
+/** Like `fittingHint`, but leaves out the hints about the cluster's state. */
+export function hintOnCommand(open: OpenTask, latest: ObservedInput | undefined): Promise<Cause | undefined> {
+  const hints = open.task.hints.filter(({ when = [] }) => conditionsOf(when).every((condition) => condition.ran));
+  return fittingHint({ ...open, task: { ...open.task, hints } }, latest);
+}
+
 /** These states follow from what the student has written or left undone, whatever else is wrong in the cluster. */
 const SELF_EXPLAINING: ReadonlySet<Observation['code'] | undefined> = new Set([
   'field',

@@ -24,7 +24,7 @@ import {
   tokensOf,
   typedLine,
 } from './actions.ts';
-import { findingOn, fittingHint, isPreexisting, refusalOf } from './evidence.ts';
+import { findingOn, fittingHint, hintOnCommand, isPreexisting, refusalOf } from './evidence.ts';
 import { Prover } from './proof.ts';
 import { isRestored } from './reversals.ts';
 import type { Feedback, LocalLine, OpenTask } from './verdict.ts';
@@ -223,6 +223,10 @@ async function judge(work: Work, observer: Observer): Promise<Feedback> {
 
   const failure = failed && (await explainFailure(failed, work));
   if (failure) return failure.state === 'noProgress' && isProgress ? { ...failure, state: 'onTheWay' } : failure;
+
+  // A command that the text quotes fails if its placeholder was left in it.
+  const hint = failed?.isGiven ? await hintOnCommand(open, inputs.at(-1)) : undefined;
+  if (hint) return { state: 'missed', because: hint };
 
   if (!failed && !observer.isWorthWaiting) return { state: 'untouched' };
   if (!failed && (await observer.isWorthWaiting?.())) return { state: 'waiting' };

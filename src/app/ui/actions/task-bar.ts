@@ -27,9 +27,16 @@ interface TaskBarState {
   readonly isFileMain: boolean;
   /** Runs the line at the terminal's prompt, if there is one. */
   readonly submitLine: (() => void) | undefined;
+  /** The one thing to do in a seat that has no decision to make: to wait, or to leave. */
+  readonly seatAction: ButtonAction | undefined;
 }
 
-export const useTaskBar = create<TaskBarState>()(() => ({ fileAction: undefined, isFileMain: false, submitLine: undefined }));
+export const useTaskBar = create<TaskBarState>()(() => ({
+  fileAction: undefined,
+  isFileMain: false,
+  submitLine: undefined,
+  seatAction: undefined,
+}));
 
 export function setTaskBarSlot(name: TaskBarSlot, element: HTMLElement | null): void {
   useTaskBarSlots.setState({ [name]: element });
@@ -45,4 +52,8 @@ export function setFileMain(isFileMain: boolean): void {
 
 export function setSubmitLine(submitLine: TaskBarState['submitLine']): void {
   useTaskBar.setState({ submitLine });
+}
+
+export function setSeatAction(seatAction: ButtonAction | undefined): void {
+  useTaskBar.setState({ seatAction });
 }

@@ -103,21 +103,8 @@ function useScale({ model, answer, playing, isForBackRow, ...options }: FittedCl
 }
 
 export const FittedCluster = memo(function FittedCluster(props: FittedClusterProps): React.JSX.Element {
-  const {
-    model,
-    answer,
-    choices,
-    showSystem,
-    showsCauses,
-    selected,
-    kept,
-    mayBePost,
-    hasText,
-    isCauseNamed,
-    controls,
-    onLeastHeight,
-    children,
-  } = props;
+  const { model, answer, choices, showSystem, showsCauses, selected, kept, mayBePost, controls, onLeastHeight, children } = props;
+  const { hasText, isCauseNamed } = props;
   const [ownMemory] = useState<{ slots: SlotMemory }>(() => ({ slots: new Map() }));
   const memory = props.memory ?? ownMemory;
   const frame = useRef<HTMLDivElement>(null);

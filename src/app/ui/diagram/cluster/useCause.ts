@@ -2,6 +2,7 @@
 import { useMemo } from 'react';
 import type { CauseStop, ClusterCause } from '#protocol/cluster-cause.ts';
 import { type PlacedCause, placeWords, routeCause, targetId } from '#app/scenes/cluster/cause/layout.ts';
+import { ownDeedOf } from '#app/scenes/cluster/cause/own-deeds.ts';
 import { beforeArrival, isJudgedByRbac, summaryOf } from '#app/scenes/cluster/cause/together.ts';
 import { type Audience, type CauseText, causeText } from '#app/scenes/cluster/cause/words.ts';
 import type { LaidOutScene } from '#app/scenes/cluster/frames.ts';
@@ -105,6 +106,13 @@ function causesOf({ event }: Cue, showsCauses: boolean): readonly ClusterCause[]
   return showsCauses || (event.type === 'act' && event.inputIndex !== undefined) ? event.causes : [];
 }
 
+/** In a seat, the picture recalls only the user's own move. Another part's deed would read as its result. */
+function recalledCauses(resting: RoutedPicture | undefined, { seat }: Audience): readonly ClusterCause[] {
+  const cause = resting && drawnCause(resting.scene);
+  const isSeated = seat?.isLeft === false;
+  return cause && (!isSeated || ownDeedOf(cause, seat)) ? [cause] : [];
+}
+
 function useAudience(): Audience {
   const newComponents = useViewRules((rules) => rules.newComponents);
   const namesSignals = useViewRules((rules) => rules.namesSignals);
@@ -123,7 +131,7 @@ export function useCauses(picture: RoutedPicture, played: PlayedCue | undefined,
   const resting = played ? undefined : picture;
 
   return useMemo(() => {
-    const causes = cue ? causesOf(cue, showsCauses) : [(resting && drawnCause(resting.scene)) ?? []].flat();
+    const causes = cue ? causesOf(cue, showsCauses) : recalledCauses(resting, audience);
     const pictures = before && after ? [routed(after), routed(before)] : [resting ?? []].flat();
     const wording = { t, audience, hasArrived, isAtRest: !cue, isBrief: cue?.isBrief === true };
     const drawn = causes.length > 0 ? layOutCauses(causes, pictures, wording) : undefined;

@@ -3,6 +3,7 @@ import type { TFunction } from 'i18next';
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { roundAfter, roundNamed } from '#app/lessons/seats/round-names.ts';
+import { hasMainButton, useLesson } from '#app/lessons/state.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { amountsText } from '#app/scenes/seats/amounts.ts';
 import { type OfferedMove, offeredMoves } from '#app/scenes/seats/moves.ts';
@@ -10,6 +11,7 @@ import { useWorld, world } from '#app/state/store.ts';
 import type { KnownNode, SeatState } from '#protocol/seats.ts';
 import { closeRound, hasOwnCluster, openRound } from '../../actions/seat-rounds.ts';
 import { actInSeat } from '../../actions/take-seat.ts';
+import { setSeatAction } from '../../actions/task-bar.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { DRAG_TYPE } from './Knowledge.tsx';
 import { type Option, letterOf, useVote } from './useVote.ts';
@@ -115,6 +117,21 @@ function useKeptFocus(kind: string): React.RefObject<HTMLHeadingElement | null> 
   return question;
 }
 
+/** In a lesson, the task's main button takes the place of the seat's own. Returns whether it does. */
+function useTaskMainButton(option: Option | undefined): boolean {
+  const isInTask = useLesson(hasMainButton);
+  const latest = useRef(option);
+  useEffect(() => void (latest.current = option));
+
+  const { id, label } = option ?? {};
+  useEffect(() => {
+    if (label === undefined) return undefined;
+    setSeatAction({ label, testId: `lesson-seat-${id}`, run: () => latest.current?.run?.() });
+    return () => setSeatAction(undefined);
+  }, [id, label]);
+  return isInTask;
+}
+
 export function Moves({ seat, isAtWork }: { readonly seat: SeatState; readonly isAtWork: boolean }): React.JSX.Element {
   const { t } = useTranslation('seats');
   const isPlaying = useWorld(({ playing }) => playing);
@@ -125,6 +142,7 @@ export function Moves({ seat, isAtWork }: { readonly seat: SeatState; readonly i
   // A teacher who has only a clicker needs a way out too.
   const options = isVote && isAtWork ? [...moves, ...endOptions({ ...seat, round: undefined }, t)] : moves;
   const chosenId = useVote(options, isVote);
+  const isInTask = useTaskMainButton(options.find(({ isMain }) => isMain));
   return (
     <div className={styles['section']}>
       <h3 ref={question} className={styles['question']} tabIndex={-1} aria-live="polite" data-testid="seat-question">
@@ -132,7 +150,12 @@ export function Moves({ seat, isAtWork }: { readonly seat: SeatState; readonly i
       </h3>
       <ul className={styles['moves']}>
         {options.map((option, index) => (
-          <OptionButton key={option.id} option={option} letter={isVote ? letterOf(index) : undefined} isChosen={option.id === chosenId} />
+          <OptionButton
+            key={option.id}
+            option={isInTask ? { ...option, isMain: false } : option}
+            letter={isVote ? letterOf(index) : undefined}
+            isChosen={option.id === chosenId}
+          />
         ))}
       </ul>
     </div>

@@ -51,10 +51,10 @@ export function useIsLost(): boolean {
 /** Names the task's file if the editor has a text that the student has not applied. */
 export function UnappliedNote({ task }: { readonly task: ActionTask }): React.ReactNode {
   const { t } = useTranslation('lessons');
-  const originals = useLesson(({ lesson }) => lesson?.files);
+  const lesson = useLesson((state) => state.lesson);
   const inputs = useWorld(({ model }) => model.inputs);
   const name = useFiles(({ files }) => {
-    const known = [...(originals ?? []), ...inputs.flatMap(({ input }) => appliedBy(input) ?? [])];
+    const known = [...(lesson?.files ?? []), ...inputs.slice(lesson?.before.length).flatMap(({ input }) => appliedBy(input) ?? [])];
     const isEdited = (file: (typeof files)[number]): boolean => file.text !== known.findLast((each) => each.name === file.name)?.text;
     return files.find((file) => task.solution.some((act) => 'apply' in act && act.apply === file.name) && isEdited(file))?.name;
   });

@@ -64,7 +64,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const hasEditor = !useIsHidden('editor');
   const tool = useShownTool(hasEditor);
   const openName = useFiles((state) => activeFile(state)?.name);
-  const { submitLine, fileAction } = useTaskBar();
+  const { submitLine, fileAction, seatAction } = useTaskBar();
   const hasBar = useTaskBarSlots(({ main, tabBar }) => Boolean(main ?? tabBar));
   const areTrialsShown = useViews(({ main, appPicture }) => main === 'apps' && appPicture === 'trials');
 
@@ -80,6 +80,8 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   // A phone in landscape has only the transport's Pause.
   const pause = { label: t('main.pause'), testId: 'lesson-play', ...(hasBar && { run: () => world.pause() }) };
   const next = nextAction(actions, work);
+
+  if (seatAction && playback === undefined) return seatAction;
 
   // Text that the student has just written goes first, unless the task needs something else before it.
   if (answer?.isDue) return answer;
