@@ -1,4 +1,5 @@
 // Checks what a lesson tells a student: after the commands of its texts, and after a slip in its solutions.
+import '#app/lessons/format/with-includes.ts';
 import { verdictText } from './verdict-text.ts';
 import type { Fix } from '#app/advice/refusal.ts';
 import { appliedBy, solutionInputs, typedLine } from '#app/lessons/feedback/actions.ts';
@@ -7,6 +8,7 @@ import { commandLineOf } from '#app/state/command-line.ts';
 import { type SlippedSolution, withSlip } from './mutations/solution-slips.ts';
 import { plainObservation } from '#app/lessons/feedback/plain.ts';
 import { type TaskContext, contextOf } from '#app/lessons/goals/check.ts';
+import { hasCondition } from '#app/lessons/goals/goal.ts';
 import { type ActionTask, type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import type { TaskPlayback } from '#app/lessons/playback-rules.ts';
 import { type ClusterDriver, returnTo, settle } from '#app/state/driver.ts';
@@ -120,7 +122,9 @@ async function slipProblems(run: Run, seed: number): Promise<readonly string[]> 
 
   const { solvedAt, lastCheck } = modes.playing;
   const hasVerdict = task.checklist ? lastCheck?.items.some(({ holds, finding }) => !holds && finding) : feedback?.unmet !== undefined;
-  if (!solvedAt && !hasVerdict) problems.push(`gets no verdict: ${feedback?.state}`);
+  // Until the student has taken and left a seat, its own panel judges each move.
+  const isLeftToSeat = hasCondition(task.goal, 'seat') && feedback?.state === 'untouched';
+  if (!solvedAt && !hasVerdict && !isLeftToSeat) problems.push(`gets no verdict: ${feedback?.state}`);
   if (!solvedAt && feedback) problems.push(...(await fixProblems(feedback, slip, run)));
 
   await returnTo(start, driver);
