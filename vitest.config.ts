@@ -38,10 +38,11 @@ const SHARED_FILES = TEST_FILES.filter((path) => !ISOLATED_FILES.includes(path))
 
 /**
  * The simulator's layers, which Node loads itself (see tools/native-loader.mjs). `vi.mock` does not reach the imports between them.
- * `wheelhouse mark`, three test suites and the check of terms are left to Vite, which bundles the lessons and can load tools/.
+ * `wheelhouse mark`, three test suites and the check of terms are left to Vite, which bundles the lessons and can load tools/. So is
+ * the check of questions, which reads the page's stores.
  */
 const NATIVE_MODULES =
-  /^(?!.*\/node_modules\/|.*\/(?:mark-cli|course-suite|from-the-page-suite|mutations\/suite|path-terms|path-texts)\.ts$).*\/src\/(lib(?!\/polyfills)|sim|workstation|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
+  /^(?!.*\/node_modules\/|.*\/(?:mark-cli|course-suite|from-the-page-suite|mutations\/suite|path-terms|path-texts|questions)\.ts$).*\/src\/(lib(?!\/polyfills)|sim|workstation|compat|protocol|worker|server|testing)\/.*(?<!\.test)\.ts$/;
 
 /** These start first, so that no core is left to finish one of them alone. Vitest would start the files with the least text last. */
 const LONG_FILES = [

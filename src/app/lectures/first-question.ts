@@ -5,16 +5,19 @@ import type { Explainer } from '#app/explainers/explainer.ts';
 import { recordDemo } from '#app/explainers/recorder.ts';
 import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
 import { chaptersOf, viewMarkOf } from '#app/scenes/story/chapters.ts';
+import { isAtEnd } from '#app/scenes/story/stops.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import { CLUSTER_LAYERS, type ClusterLayer } from '#protocol/cluster-layers.ts';
 import type { ClusterAnswer } from '#protocol/cluster.ts';
-import type { ChapterScene, SavedSession } from '#protocol/index.ts';
+import type { ChapterScene, SavedSession, StoryFrame } from '#protocol/index.ts';
 
 export interface ClusterBefore {
   readonly model: Model;
   readonly answer: ClusterAnswer;
   readonly layers: readonly ClusterLayer[];
 }
+
+const MAX_STEPS = 200;
 
 /** Paper has only the Cluster picture. These layers tell what the other views would. */
 const LAYERS_OF_VIEW: Partial<Record<string, readonly ClusterLayer[]>> = { scheduling: ['requests', 'labels'], apps: ['labels'] };
@@ -34,17 +37,22 @@ export async function beforeFirstQuestion(session: SavedSession, cluster: Cluste
   const chapter = chapters[index];
   if (!chapter) return undefined;
 
-  const updates = [await cluster.open(session.config, session), await cluster.update({ type: 'seek', to: chapter.start })];
-  // In the middle of an action, the exact state may be ahead of the step that the class has seen last.
-  if (chapter.mark.offset) updates.push(await cluster.update({ type: 'story', move: 'snap', playing: false }));
+  let model = applyUpdate(EMPTY_MODEL, await cluster.open(session.config, session));
+  let frame: StoryFrame | undefined;
+  const update = async (command: Parameters<ClusterDriver['update']>[0]): Promise<void> => {
+    const result = await cluster.update(command);
+    [model, frame] = [applyUpdate(model, result), result.story];
+  };
+
+  // A question in the middle of an action is reached by the steps that the class sees, because the exact state may be ahead of them.
+  const action = chapter.mark.offset && session.inputs[chapter.inputIndex];
+  await update({ type: 'seek', to: action ? { position: action.position } : chapter.start });
+  const isReached = (): boolean => !action || isAtEnd(chapters, index - 1, { model, frame });
+  for (let step = 0; step < MAX_STEPS && !isReached(); step++) await update({ type: 'story', move: 'next', playing: false });
 
   const layers = layersOf(viewMarkOf(chapters, index) ?? {});
   const answer = await cluster.query<'cluster'>({ type: 'cluster', showSystem: false, layers });
-  return {
-    model: updates.reduce((model, update) => applyUpdate(model, update), EMPTY_MODEL),
-    answer: { ...answer, cause: undefined, request: undefined },
-    layers,
-  };
+  return { model, answer: { ...answer, cause: undefined, request: undefined, ghosts: [] }, layers };
 }
 
 /** Records an explainer only as far as it is needed. */

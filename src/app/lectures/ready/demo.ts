@@ -19,7 +19,7 @@ const changesCluster = ({ branches: [{ inputs }] }: Stop): boolean => inputs.som
 
 /** Splits a stop in two. Its actions happen while the class has the seat, and its result comes once the seat is left. */
 function withSeat({ text, note, branches: [branch] }: Stop, { name, says, returnName }: ClassSeat): readonly Stop[] {
-  // The picture shares the slide with the seat's panel.
+  // The picture shares the slide with the seat's moves.
   const scene = { ...PLAIN_CLUSTER, without: ['lanes', 'names', 'addresses'] };
   const seated = { ...branch, inputs: [TAKE_SEAT, ...branch.inputs], since: 2, scene, subject: [], says, goal: HAS_NODES };
   return [
@@ -28,23 +28,35 @@ function withSeat({ text, note, branches: [branch] }: Stop, { name, says, return
   ];
 }
 
-/**
- * Keeps the chosen stops, and puts the others behind “Go deeper”. The clicker runs those on its way, so one that would change the cluster
- * unseen is left out, and with it the stops after the last chosen one, which may build on it.
- */
-function chosenStops(explainer: Explainer, { steps, unasked = [], seat }: Selection): readonly Stop[] {
-  const paragraphs = paragraphsOf(explainer);
-  const indexOf = (step: number): number => paragraphs[step - 1]?.index ?? -1;
-  const chosen = steps.map(indexOf);
-  const last = Math.max(...chosen);
+function asChosen(stop: Stop, step: number, { unasked = [], seat, scenes }: Selection): readonly Stop[] {
+  const [branch, ...choices] = stop.branches;
+  const chosen: Stop = {
+    ...stop,
+    isDeeper: false,
+    poll: unasked.includes(step) ? undefined : stop.poll,
+    branches: [{ ...branch, scene: { ...branch.scene, ...scenes?.[step] } }, ...choices],
+  };
+  return seat?.step === step ? withSeat(chosen, seat) : [chosen];
+}
 
-  const isLeftOut = (stop: Stop, index: number): boolean => index < last && !chosen.includes(index) && changesCluster(stop);
+/**
+ * Keeps the chosen paragraphs, and puts the others behind “Go deeper”. The clicker runs those on its way, so one that would change the
+ * cluster unseen is left out, and with it the stops after the last chosen one, which may build on it.
+ */
+function chosenStops(explainer: Explainer, selection: Selection): readonly Stop[] {
+  const paragraphs = paragraphsOf(explainer);
+  const stepAt = (index: number): number => paragraphs.findIndex((paragraph) => paragraph.index === index) + 1;
+  const isChosen = (index: number): boolean => selection.steps.includes(stepAt(index));
+  const last = explainer.stops.findLastIndex((_, index) => isChosen(index));
+
+  // A stop without a paragraph prepares the next one.
+  const isLeftOut = (stop: Stop, index: number): boolean =>
+    index < last && stop.text !== undefined && !isChosen(index) && changesCluster(stop);
   const stops = explainer.stops.some(isLeftOut) ? explainer.stops.slice(0, last + 1) : explainer.stops;
 
   return stops.flatMap((stop, index) => {
-    if (isLeftOut(stop, index)) return [];
-    if (seat && index === indexOf(seat.step)) return withSeat(stop, seat);
-    return { ...stop, isDeeper: !chosen.includes(index), poll: unasked.map(indexOf).includes(index) ? undefined : stop.poll };
+    if (isChosen(index)) return asChosen(stop, stepAt(index), selection);
+    return isLeftOut(stop, index) ? [] : [{ ...stop, isDeeper: true }];
   });
 }
 
@@ -64,6 +76,6 @@ export function lectureDemo(id: ReadyLectureId, index: number, explainer: Explai
   const selection = selections[explainer.id];
   if (!selection || READY_LECTURES[id][index] !== explainer.id) throw new Error(`${explainer.id} is not part ${index + 1} of ${id}`);
 
-  const opening = openingStop(id, index, { ...PLAIN_CLUSTER, ...selection.opening });
+  const opening = openingStop(id, index, { ...PLAIN_CLUSTER, ...selection.scenes?.opening });
   return { ...explainer, stops: [...(opening ? [opening] : []), ...chosenStops(explainer, selection)] };
 }

@@ -18,9 +18,12 @@ export interface Selection {
   /** The steps whose question is not asked, because the lecture has answered it, or it would be asked over an empty cluster. */
   readonly unasked?: readonly number[];
   readonly seat?: ClassSeat;
-  /** The ways in which the picture of the first screen differs from the plain Cluster view. */
-  readonly opening?: ChapterScene;
+  /** The changes to the pictures of some steps, and to the plain Cluster view of the first screen. */
+  readonly scenes?: Readonly<Partial<Record<number | 'opening', ChapterScene>>>;
 }
+
+/** Leaves out the arrow and the bubble, where the caption says the same. */
+const NO_CAUSE: ChapterScene = { cause: { kind: 'none' } };
 
 const CONTROLLER_SEAT: ClassSeat = {
   step: 3,
@@ -33,19 +36,19 @@ type Selections = { readonly [Id in ReadyLectureId]: Readonly<Record<(typeof REA
 
 export const SELECTIONS: Selections = {
   introduction: {
-    'what-is-kubernetes': { steps: [1, 2, 3] },
+    'what-is-kubernetes': { steps: [1, 2, 3], scenes: { opening: { without: ['lanes', 'control-plane'] } } },
     pod: { steps: [1, 2, 3] },
     flow: { steps: [1, 2, 3, 6], unasked: [1] },
     services: { steps: [1, 4] },
-    'self-healing': { steps: [2, 3, 4, 5], seat: CONTROLLER_SEAT },
+    'self-healing': { steps: [2, 3, 4, 5], seat: CONTROLLER_SEAT, scenes: { 5: NO_CAUSE } },
   },
   scheduling: {
     scheduling: { steps: [1, 2, 3] },
-    affinity: { steps: [1, 3, 4], opening: { layers: ['labels'] } },
+    affinity: { steps: [1, 3, 4], scenes: { opening: { layers: ['labels'] } } },
     spread: { steps: [1, 5] },
     taints: { steps: [1, 2, 3, 4] },
     pending: { steps: [1, 2, 4] },
-    preemption: { steps: [1, 2, 3, 4], opening: { view: 'scheduling', section: 'board' } },
+    preemption: { steps: [1, 2, 3, 4], scenes: { opening: { view: 'scheduling', section: 'board' } } },
   },
   traffic: {
     labels: { steps: [1, 2, 3, 4] },
@@ -57,7 +60,7 @@ export const SELECTIONS: Selections = {
   running: {
     'rolling-update': { steps: [1, 2, 3, 4, 5] },
     configuration: { steps: [1, 2, 3, 4, 5] },
-    'crash-loop': { steps: [1, 2, 3, 4] },
+    'crash-loop': { steps: [1, 2, 3, 4, 5] },
     volumes: { steps: [1, 2, 3, 4] },
   },
 };

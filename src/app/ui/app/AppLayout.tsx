@@ -189,6 +189,7 @@ export function AppLayout(): React.JSX.Element {
         {!isDocked && <InspectorRegion />}
         <div id={OVERLAYS_ID} />
       </main>
+      <SeatRegion place="below" />
       <Footer />
       {isFollowing && <FollowCommands />}
       {memoryPause && <MemoryDialog pause={memoryPause} />}

@@ -1,6 +1,7 @@
 // The place of a seat's panel, which is downloaded when a seat is first taken.
 import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useLecture } from '#app/lectures/state.ts';
 import { SEAT_PANEL_ID, useShownSeat } from '#app/state/seat.ts';
 import { useWorld } from '#app/state/store.ts';
 import { makeRoomForSeat, useActivity } from '../actions/layout.ts';
@@ -11,8 +12,8 @@ import styles from './SeatRegion.module.css';
 const SeatPanel = lazyComponent(async () => (await import('../features/seats/SeatPanel.tsx')).SeatPanel, { preload: false });
 
 interface Props {
-  /** Left of the tools, below a lesson's task, or above the one panel of a small screen. */
-  readonly place: 'beside' | 'lesson' | 'above';
+  /** Left of the tools, below a lesson's task, above the one panel of a small screen, or below a lecture's picture. */
+  readonly place: 'beside' | 'lesson' | 'above' | 'below';
 }
 
 export function SeatRegion({ place }: Props): ReactNode {
@@ -20,7 +21,10 @@ export function SeatRegion({ place }: Props): ReactNode {
   const activity = useActivity();
   // A lesson and a presentation go on as soon as the seat is left.
   const seat = useShownSeat(activity === 'exploring');
-  const isShown = useWorld(({ preview }) => !preview) && seat !== undefined;
+  // In a lecture, the picture keeps the whole width.
+  const isBar = useLecture(({ lecture }) => lecture !== undefined) && activity === 'presenting';
+  const isItsPlace = isBar === (place === 'below');
+  const isShown = useWorld(({ preview }) => !preview) && seat !== undefined && isItsPlace;
   useEffect(() => (isShown && place === 'beside' ? makeRoomForSeat() : undefined), [isShown, place, activity]);
   if (!isShown) return undefined;
 

@@ -115,8 +115,8 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   const { mark } = chapter;
   const { number, count } = placeAmongShown(chapters, cursor);
   const isQuestionTitle = presenter && mark.question !== undefined;
-  // A teacher's own name for the chapter could give the answer away, so it comes with the answer.
-  const showsName = !isQuestionTitle || (isOwnDemo && isAnswered && mark.name !== undefined);
+  // The chapter's name could give the answer away. In presenter mode, a teacher's own name comes with the answer.
+  const showsName = isQuestionTitle ? isOwnDemo && isAnswered && mark.name !== undefined : cursor.phase !== 'question';
   const isAboveOutput = mark.output && chapter.lastJoinedIndex === undefined && (mark.offset || (presenter && isAnswered));
   // The command could be the answer to an open question.
   const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput;
@@ -185,7 +185,7 @@ function Presentation(): React.JSX.Element | null {
           {!presenter && <Question mark={mark} isAnswered={isAnswered} />}
           <Tally mark={mark} cursor={cursor} showsRight={isAnswered} />
           {showsNotes && <ClosingProblem />}
-          {showsNotes && mark?.note && phase !== 'question' && <TeachingNote text={demoText(mark.note)} />}
+          {showsNotes && mark?.note && (isAnswered || !mark.question) && <TeachingNote text={demoText(mark.note)} />}
         </div>
       )}
       {mark && <Excerpt mark={mark} />}
