@@ -226,7 +226,7 @@ async function judge(work: Work, observer: Observer): Promise<Feedback> {
 
   // A command that the text quotes fails if its placeholder was left in it.
   const hint = failed?.isGiven ? await hintOnCommand(open, inputs.at(-1)) : undefined;
-  if (hint) return { state: 'missed', because: hint };
+  if (hint) return { state: 'noProgress', because: hint };
 
   if (!failed && !observer.isWorthWaiting) return { state: 'untouched' };
   if (!failed && (await observer.isWorthWaiting?.())) return { state: 'waiting' };
