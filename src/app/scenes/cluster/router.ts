@@ -142,6 +142,14 @@ export class Router {
     return gap < WIRED_GAP_PX ? undefined : [shape.x, gapX, gapX].map((each, index) => ({ x: each, y: index < 2 ? portY : top }));
   }
 
+  /** Returns the line from a door straight down to a tile in the top row of its own machine. */
+  private fromDoor(door: OnMachine, tile: OnMachine): Line | undefined {
+    const isOwnTile = door.type === 'door' && tile.type === 'tile' && door.machine === tile.machine;
+    const up = isOwnTile && !this.hasNeighbour(tile, 'above') ? this.upFromTile(tile, 'arrival') : undefined;
+    const [foot, top] = [{ x: centreOf(door.shape).x, y: bottomOf(door.shape) }, up?.at(-1)];
+    return up && top && top.y - foot.y >= ARCH_PX ? [...bend(foot, top), ...up.toReversed()] : undefined;
+  }
+
   /** Returns the line from a thing on a machine up to the top of that machine, or of its doors. */
   private upToRoof(place: OnMachine, port: Port): Line {
     const { machine, shape } = place;
@@ -268,7 +276,7 @@ export class Router {
   between(from: Place, to: Place): Line {
     if (!isOnMachine(from) && !isOnMachine(to)) return this.betweenEntrances(from, to);
 
-    const direct = isOnMachine(from) && isOnMachine(to) ? this.throughBridge(from, to) : undefined;
+    const direct = isOnMachine(from) && isOnMachine(to) ? (this.fromDoor(from, to) ?? this.throughBridge(from, to)) : undefined;
     if (direct) return direct;
 
     const toGutter = (place: Place, port: Port, other: Place): Line =>

@@ -39,6 +39,9 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
   const unknownNodes = sources.isDetailed ? listUnknownNodes(sources, effects, historyOf(session)) : [];
   const services = listServices(sources, routing.folded);
   const request = asItHappened(session, lastRequest(routes, effects.from?.atUs));
+  const traffic = listTraffic({ routes, services, request, scopeOf: () => Scope.of(session, told, { since }) });
+  // The requests of a browser that keeps reloading are visits, and none of them is told leg by leg.
+  const isReload = request?.client === 'browser' && traffic.some(({ source, rate }) => source === 'browser' && rate > 0);
   const inSystemNamespaces = sources.pods.filter(({ metadata }) => isSystemNamespace(metadata.namespace ?? ''));
 
   return {
@@ -59,7 +62,7 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
     usesNodeLabels: sources.pods.some(namesNodeLabels),
     hasChangedLabels: effects.from !== undefined && hasChangedLabels(sources, effects.from.position),
     cause: readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods, unknownNodes }),
-    request,
-    traffic: listTraffic({ routes, services, request, scopeOf: () => Scope.of(session, told, { since }) }),
+    request: isReload ? undefined : request,
+    traffic,
   };
 }

@@ -92,11 +92,15 @@ function emptyDirFilesOf({ kernel, cluster }: Sources, pod: Pod): readonly strin
   return drawnFiles(files ?? []).map(({ path }) => path.replace(/^.*\//, ''));
 }
 
+/** A file that is written this soon after the start is written again by every new container, so nothing is lost with it. */
+const START_UP_MS = 2_000;
+
 function ownFilesOf({ cluster }: Sources, { spec, status }: Pod): readonly string[] {
   const running = (status?.containerStatuses ?? []).filter(({ state }) => state?.running);
-  const files = running.flatMap(({ containerID = '' }) =>
-    filesInContainer(cluster, spec?.nodeName ?? '', containerID.replace(/^.*\//, '')),
-  );
+  const files = running.flatMap(({ containerID = '', state }) => {
+    const fromUnixUs = (Date.parse(state?.running?.startedAt ?? '') + START_UP_MS) * 1000;
+    return filesInContainer(cluster, spec?.nodeName ?? '', containerID.replace(/^.*\//, ''), fromUnixUs);
+  });
   return drawnFiles(files).map(({ path }) => path.replace(/^.*\//, ''));
 }
 

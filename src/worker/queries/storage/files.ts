@@ -62,12 +62,18 @@ export const drawnFiles = (files: readonly StorageFile[]): readonly VolumeFile[]
   files.slice(0, DRAWN_FILES_MAX).map(({ path, lastLines }) => ({ path, lastLines }));
 
 /** Lists the files that a container's processes have written outside its volumes, newest first. They are lost when it ends. */
-export function filesInContainer({ kernel, unixUs }: ClusterReader, node: string, containerId: string): readonly StorageFile[] {
+export function filesInContainer(
+  { kernel, unixUs }: ClusterReader,
+  node: string,
+  containerId: string,
+  fromUnixUs = 0,
+): readonly StorageFile[] {
   const events = (kernel.stateOf(runtimeId(node)) as RuntimeState | undefined)?.volumes.get(containerId) ?? NO_FILES;
   const written = events.filter(({ by, is, content }) => by.startsWith(containerId) && (is === undefined || content !== undefined));
 
   // The file with a server's process ID would tell a student nothing.
-  return listFiles(written, unixUs).filter(({ path }) => !path.endsWith('.pid'));
+  const recent = new Set(written.filter((event) => event.unixUs >= fromUnixUs).map(({ path }) => path));
+  return listFiles(written, unixUs).filter(({ path }) => recent.has(path) && !path.endsWith('.pid'));
 }
 
 /** Lists the files that programs have written to one of a pod's volumes, newest first. */
