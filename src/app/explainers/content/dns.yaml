@@ -187,6 +187,9 @@ stops:
     text:
       en: We restore CoreDNS, and try an older way that does without it. When a container starts, it gets **environment variables**, such as `SITE_SERVICE_HOST`, for the Services in its namespace. Those for `kubernetes`, the API server’s Service, are set in every namespace. None changes while the container runs. We started [our client](pods/default/client) before the Service existed, so it has none for `site`, while [a new pod](pods/default/late) has them.
       zh-CN: 恢复 CoreDNS 之后，再看一种不依赖 DNS 的老办法：容器启动时，会得到本命名空间各个 Service 的**环境变量**，如 `SITE_SERVICE_HOST`，运行期间不再更新。API 服务器的 Service `kubernetes` 比较特殊，它的变量在每个命名空间里都有。[原来的客户端](pods/default/client)比 Service 启动得早，所以没有 `site` 的变量，[新建的 Pod](pods/default/late) 才有。
+    aside:
+      en: Some tutorials say that DNS is not the recommended way to find a Service. It is the usual way, since the variables exist only for Services that are older than the pod. Some also say that the kubelet puts them into the machine’s environment. It gives them to each container at its start.
+      zh-CN: 有些教程说，不推荐用 DNS 做服务发现。其实 DNS 才是常规做法，因为只有比 Pod 先创建的 Service 才有环境变量。还有教程说，kubelet 把这些变量写进宿主机的环境。其实它是在每个容器启动时，把变量传给这个容器。
     keywords: [SERVICE_HOST, 环境变量]
     do:
       - run: kubectl delete pod guest -n team

@@ -213,6 +213,9 @@ stops:
     text:
       en: Suppose that the application leaves the cluster, but its clients should keep the name `site`. **ExternalName** makes [the Service](services/default/site) a mere alias in DNS, a CNAME record. We call `site`, and reach [example.com](#cluster-external) directly. A real website may refuse this, because the request still names `site`.
       zh-CN: 假如应用搬到了集群外，而客户端还想沿用 `site` 这个名字呢？**ExternalName** 让 [Service](services/default/site) 变成一个别名，也就是 DNS 里的 CNAME 记录。再访问 `site`，就直接连到了 [example.com](#cluster-external)。不过请求里的域名仍是 `site`，真实的服务器可能会拒绝。
+    aside:
+      en: 'Some tutorials say that ExternalName lets the outside reach a Service. It works the other way: it is a DNS alias by which pods reach something outside.'
+      zh-CN: 有些教程说，ExternalName 能让集群外部访问 Service。其实方向正好相反：它是一个 DNS 别名，供 Pod 访问集群外的服务。
     keywords: [ExternalName, CNAME, 外部服务]
     do:
       - run: kubectl delete deployment site
