@@ -3,6 +3,7 @@ import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { followerOf } from '#app/sheets/followers.ts';
 import type { Command, SheetChapter, SheetFile, Step } from '#app/sheets/sheet.ts';
+import { withPictureMarks } from '#app/sheets/slides/picture-marks.ts';
 import { failureOfLine } from '#app/sheets/verdicts.ts';
 import { useSheet } from '#app/state/sheet.ts';
 import { currentSheet, usePlaying } from '../../../actions/sheets/current.ts';
@@ -116,7 +117,7 @@ function FileBlock({ file }: { readonly file: Step<SheetFile> }): React.JSX.Elem
 function PartView({ part }: { readonly part: SheetChapter['parts'][number] }): React.JSX.Element {
   switch (part.kind) {
     case 'prose':
-      return <Prose markdown={part.markdown} />;
+      return <Prose markdown={withPictureMarks(part.markdown)} />;
     case 'listing':
       return <ListingBlock listing={part} />;
     case 'unused':
