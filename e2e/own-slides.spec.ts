@@ -1,5 +1,5 @@
 // A teacher's own material in the room: a Marp file with pictures, their own scheduling, and the keys of a remote.
-import { copyFileSync, mkdirSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync } from 'node:fs';
 import { writeFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { apply, pod } from './decisions.ts';
@@ -98,6 +98,18 @@ test('a Marp file with pictures is given between two demos, from its link and wi
   await expect(slideOf(page)).toContainText('Further reading');
   await expect(page).not.toHaveTitle('changed');
   expect(foreign).toEqual([]);
+});
+
+test('a lecture of an earlier release names its own chapters, and its last slide gives way to the end', async ({ page }) => {
+  const link = readFileSync('src/testing/compat/from-the-page/f62edf0c/2-own-lecture.link', 'utf8').trim();
+  await page.goto(`./${link.slice(link.indexOf('?')).replace(',pod,', ',')}`);
+  await expect.poll(() => screenOf(page), SLOW).toMatch(/^own1 /);
+
+  await pressUntil(page, 'PageDown', () => page.getByText('More <i>buoys</i>', { exact: true }).first().isVisible());
+  await pressUntil(page, 'PageDown', showsSlide(page, 'Everyone has crossed.'));
+  await page.keyboard.press('PageDown');
+  await expect(page.getByTestId('lecture-end')).toBeVisible();
+  await expect(slideOf(page)).toHaveCount(0);
 });
 
 /** Noise does not compress, so it is at least as large as any photograph of its size. */

@@ -7,7 +7,8 @@ import { stateWithPictures, withCarriedPictures } from '#app/state/carried-pictu
 import { parseLinkFile, picturesInLinkFile } from '#app/state/files/link-file.ts';
 import { checkSheet } from '#app/state/saved-sheet.ts';
 import { decodeSession } from '#app/state/share.ts';
-import type { SavedSession } from '#protocol/index.ts';
+import { ownPart } from '#app/ui/features/demos/lectures/parts.ts';
+import type { ChapterMark, SavedSession } from '#protocol/index.ts';
 
 const fixture = (name: string) => readFileSync(new URL(`../saved-work/${name}`, import.meta.url), 'utf8').trim();
 const sessionIn = (link: string) => decodeSession(link.split('#s=')[1]!) as SavedSession;
@@ -36,4 +37,13 @@ test('a link file brings the pictures that its link has left out', () => {
 test('a saved picture that is an address is not loaded', () => {
   const pictures = [{ source: 'a.png', data: 'https://example.com/a.png' }];
   expect(checkSheet({ name: 'a.md', text: '', pictures })?.pictures).toEqual([{ source: 'a.png', problem: 'unreadable' }]);
+});
+
+test('the plan lists a teacher’s chapters in their order, whichever was edited last', () => {
+  const session = sessionIn(fixture('../compat/fixtures/format-2/demo.link'));
+  const namesIn = (marks: readonly ChapterMark[]) =>
+    ownPart({ title: '', session: { ...session, demo: { marks } } }).steps.map(({ name }) => name);
+  const marks = session.demo!.marks.map((mark, index) => ({ ...mark, name: `Chapter ${index + 1}` }));
+
+  expect(namesIn(marks.toReversed())).toEqual(marks.map(({ name }) => name));
 });

@@ -7,6 +7,7 @@ import type { Command, Edit, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts
 import { slideAt } from '#app/sheets/slides/slide.ts';
 import { type Move, chapterAt, moveAfter, pageAt, shownChapters } from '#app/sheets/steps.ts';
 import { useWorld } from '#app/state/store.ts';
+import { useIsSummary } from '../../../actions/demos/slide.ts';
 import { coverTools } from '../../../actions/layout.ts';
 import { type OpenSheet, putSlideAside, useOpenSheet, usePlaying } from '../../../actions/sheets/current.ts';
 import { editFile, isPlayingChange, offeredMismatch } from '../../../actions/sheets/run.ts';
@@ -126,7 +127,9 @@ export function SheetCover(): React.ReactNode {
   const open = useOpenSheet();
   const shown = usePlaying((state) => state.shown);
   const isSlideAside = usePlaying((state) => state.isSlideAside);
+  const isLectureOver = useIsSummary();
 
+  if (isLectureOver) return undefined;
   if (shown?.kind === 'file') return <FileSlide file={shown} />;
   return open && !isSlideAside && <SheetSlide {...open} />;
 }
