@@ -61,8 +61,8 @@ tasks:
       en: Make it yours
       zh-CN: 换成你的页面
     ask:
-      en: 'Add a line of your own to `index.html`, such as `<p>Open late</p>`. Copy the file in: `$ docker cp index.html try:/usr/share/nginx/html/` Then look again: `open http://localhost:8080`'
-      zh-CN: 在 `index.html` 里加一行你自己的话，比如 `<p>营业到深夜</p>`。把文件复制进去：`$ docker cp index.html try:/usr/share/nginx/html/` 再看一看：`open http://localhost:8080`
+      en: "Add a line of your own to `index.html`, such as `<p>Open late</p>`.\n\nCopy it in: `$ docker cp index.html try:/usr/share/nginx/html/`\n\nLook again: `open http://localhost:8080`"
+      zh-CN: "在 `index.html` 里加一行你自己的话，比如 `<p>营业到深夜</p>`。\n\n复制进去：`$ docker cp index.html try:/usr/share/nginx/html/`\n\n再看一看：`open http://localhost:8080`"
     wanted:
       en: Port 8080 shows your page, with your new line.
       zh-CN: 8080 端口显示你的页面，其中有你新加的一行。

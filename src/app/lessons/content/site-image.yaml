@@ -31,8 +31,8 @@ tasks:
       en: Your page must reach every node
       zh-CN: 让每个节点都拿到你的页面
     ask:
-      en: 'This `Dockerfile` packs a script that fills in the price and starts nginx. Add a line that copies `index.html` too. Build: `$ docker build -t student/site:v0 .` Then upload: `$ docker push student/site:v0`'
-      zh-CN: 这份 `Dockerfile` 打包了一个脚本，它先填上价格，再启动 nginx。请加一行，把 `index.html` 也复制进去。构建：`$ docker build -t student/site:v0 .` 然后上传：`$ docker push student/site:v0`
+      en: "This `Dockerfile` packs a script that fills in the price and starts nginx. Add a line that copies `index.html` too.\n\nBuild: `$ docker build -t student/site:v0 .`\n\nUpload: `$ docker push student/site:v0`"
+      zh-CN: "这份 `Dockerfile` 打包了一个脚本，它先填上价格，再启动 nginx。请加一行，把 `index.html` 也复制进去。\n\n构建：`$ docker build -t student/site:v0 .`\n\n上传：`$ docker push student/site:v0`"
     wanted:
       en: The registry has `student/site:v0`, with your page in it.
       zh-CN: 镜像仓库里有 `student/site:v0`，其中带着你的页面。
@@ -169,6 +169,10 @@ tasks:
         text:
           en: The nodes already have a `v0`, and keep it. Build with a new tag, such as `v1`.
           zh-CN: 节点上已经有 `v0`，会继续用旧的。换一个新标签构建，比如 `v1`。
+      - when: { objects: { kind: pods, selector: app=site, where: { 'status.containerStatuses[*].state.waiting.reason': { contains: ImagePull } } } }
+        text:
+          en: The registry does not have the tag that `site.yaml` names. Push it, or correct the name.
+          zh-CN: 镜像仓库里没有 `site.yaml` 写的那个标签。把它推送上去，或者改正名字。
       - text:
           en: Change the Dockerfile, build with a new tag, push, and name that tag in `site.yaml`.
           zh-CN: 先改 Dockerfile，用新标签构建并推送，再把这个标签写进 `site.yaml`。

@@ -91,6 +91,10 @@ tasks:
       - *labelled
       - objects: { kind: pods, selector: 'app=site,!env', count: 0 }
     hints:
+      - when: { objects: { kind: deployment, name: site, where: { metadata.labels.env: prod, spec.template.metadata.labels.env: { exists: false } } } }
+        text:
+          en: That labels the Deployment itself. Pods get only the labels under `template`.
+          zh-CN: 这个标签打在了 Deployment 自己身上。Pod 只会得到 `template` 下面的标签。
       - text:
           en: 'Put the line below the `app: site` that is inside `template`, at the same depth. Leave `matchLabels` as it is.'
           zh-CN: '找到 `template` 里面的那行 `app: site`，把新的一行写在它下面并对齐。`matchLabels` 不要改。'
@@ -113,8 +117,13 @@ tasks:
       zh-CN: 每位访客都看到你的页面，`draft` 照常运行。
     goal:
       - &yours { traffic: { service: site, page: { lacks: TEST COPY } } }
+      - objects: { kind: deployment, name: draft }
       - &draftRuns { objects: { kind: pods, selector: 'app=site,env=test', where: { 'status.conditions[type=Ready].status': 'True' } } }
     hints:
+      - when: { ran: { command: 'delete +po' } }
+        text:
+          en: A deleted pod comes back, with the same labels.
+          zh-CN: 删掉的 Pod 还会回来，标签也和原来一样。
       - text:
           en: Which object decides where visitors go, and what does it ask for?
           zh-CN: 是哪个对象决定访客去哪里？它要求的是什么？

@@ -46,8 +46,8 @@ tasks:
       en: The neighbours are moving in
       zh-CN: 邻居们要搬进来了
     ask:
-      en: 'Each node has one CPU, written `1000m`, and your site has reserved none. In `site.yaml`, add this below `image`, at the same depth: `resources: {requests: {cpu: 400m, memory: 64Mi}}`'
-      zh-CN: '每个节点只有一个 CPU，写作 `1000m`，而你的网站一点也没预留。在 `site.yaml` 里，把这一行加在 `image` 下面并对齐：`resources: {requests: {cpu: 400m, memory: 64Mi}}`'
+      en: "Your site has reserved nothing. Reserve 0.4 CPU for each pod, written `400m`. In `site.yaml`, add this below `image`, at the same depth:\n\n`resources: {requests: {cpu: 400m, memory: 64Mi}}`"
+      zh-CN: "你的网站还没有预留任何资源。给每个 Pod 预留 0.4 个 CPU，写作 `400m`。在 `site.yaml` 里，把这一行加在 `image` 下面并对齐：\n\n`resources: {requests: {cpu: 400m, memory: 64Mi}}`"
     wanted:
       en: Two pods of your site each reserve `400m`.
       zh-CN: 网站的两个 Pod 各预留 `400m`。
@@ -137,8 +137,8 @@ tasks:
     goal: [{ seat: {} }]
     hints:
       - text:
-          en: Add the pod’s request to those that a node already has. The sum must not be over `1000m`.
-          zh-CN: 把这个 Pod 的请求值和节点上已有的加起来，总数不能超过 `1000m`。
+          en: Add the pod’s request to those that a node already has. The sum must not be over its one CPU.
+          zh-CN: 把这个 Pod 的请求值和节点上已有的加起来，总数不能超过它的 1 个 CPU。
     solution:
       - seat: { bind: node-2 }
       - seat: wait
@@ -153,32 +153,6 @@ tasks:
     ask:
       en: '`backup` finds no room, while your pods use a fraction of what they reserve. Change only your site. Its file still says two replicas.'
       zh-CN: '`backup` 找不到位置，而你的 Pod 只用了预留量的一小部分。只能改你自己的网站。注意文件里写的还是两个副本。'
-    predict:
-      - ask:
-          en: Your pods have been idle for an hour. Does a waiting pod get their CPU?
-          zh-CN: 你的 Pod 已经空闲了一个小时。等待中的 Pod 能分到这些 CPU 吗？
-        options:
-          - text:
-              en: Yes, all of it
-              zh-CN: 能，全都能
-            because:
-              en: The scheduler does not look at use.
-              zh-CN: 调度器不看实际用量。
-          - text:
-              en: No, it waits on
-              zh-CN: 不能，还得等
-            right: true
-            because:
-              en: A request holds, used or not.
-              zh-CN: 不管用没用，请求值都算数。
-          - text:
-              en: Yes, until they need it
-              zh-CN: 能，直到它们要用为止
-            because:
-              en: A pod needs its own reservation to get a node.
-              zh-CN: Pod 得有自己的预留，才能分到节点。
-        experiment:
-          goal: { objects: { kind: pods, selector: app=backup, where: { status.phase: Pending } } }
     wanted:
       en: Three copies of your site run, with requests, and so does `backup`.
       zh-CN: 网站有三个副本在运行，都带着资源请求，`backup` 也运行起来。

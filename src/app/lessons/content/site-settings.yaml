@@ -25,8 +25,8 @@ tasks:
       en: No build for a new price
       zh-CN: 调价不必再构建
     ask:
-      en: '`site.yaml` now ends with a ConfigMap. To make its keys your container’s variables, add this below `image`, at the same depth: `envFrom: [{configMapRef: {name: site}}]`'
-      zh-CN: '`site.yaml` 的末尾多了一个 ConfigMap。要把它的键变成容器的环境变量，请把这一行加在 `image` 下面并对齐：`envFrom: [{configMapRef: {name: site}}]`'
+      en: "`site.yaml` now ends with a ConfigMap. To make its keys your container’s variables, add this below `image`, at the same depth:\n\n`envFrom: [{configMapRef: {name: site}}]`"
+      zh-CN: "`site.yaml` 的末尾多了一个 ConfigMap。要把它的键变成容器的环境变量，请把这一行加在 `image` 下面并对齐：\n\n`envFrom: [{configMapRef: {name: site}}]`"
     wanted:
       en: Every visitor sees the ConfigMap’s price, 15.
       zh-CN: 每位访客都看到 ConfigMap 里的价格 15。
@@ -38,9 +38,13 @@ tasks:
           - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].envFrom[*].configMapRef.name': site } }
           - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].env[name=PRICE].valueFrom.configMapKeyRef.name': site } }
     hints:
+      - when: [{ objects: { kind: configmap, name: site } }, { not: *fromConfigMap }]
+        text:
+          en: The ConfigMap exists, but does nothing until the container names it.
+          zh-CN: ConfigMap 已经有了，但容器不引用它，它就不起作用。
       - text:
-          en: A ConfigMap does nothing until a container names it. `envFrom` must begin exactly below the `i` of `image`.
-          zh-CN: 没有容器引用，ConfigMap 就不起作用。`envFrom` 的开头要和 `image` 的 `i` 对齐。
+          en: '`envFrom` must begin exactly below the `i` of `image`.'
+          zh-CN: '`envFrom` 的开头要和 `image` 的 `i` 对齐。'
     solution:
       apply: site.yaml
       set: { Deployment/site: { 'spec.template.spec.containers[0].envFrom': [{ configMapRef: { name: site } }] } }
@@ -75,9 +79,14 @@ tasks:
       - &inEveryPod { exec: { selector: app=site, command: printenv PRICE, equals: 20 } }
       - *fromConfigMap
     hints:
-      - text:
-          en: Change the ConfigMap in `site.yaml`, and keep the quotes. When does a container read its variables?
-          zh-CN: 在 `site.yaml` 里修改 ConfigMap，引号要保留。想一想：容器什么时候读取环境变量？
+      - when: *stored
+        text:
+          en: The ConfigMap is right. But when does a container read its variables?
+          zh-CN: ConfigMap 已经改对了。可是容器什么时候才读取环境变量？
+      - when: { not: *stored }
+        text:
+          en: Change the ConfigMap in `site.yaml`, keep the quotes, and apply.
+          zh-CN: 在 `site.yaml` 里修改 ConfigMap，保留引号，再应用。
       - text:
           en: 'Apply `PRICE: "20"`, and then get new containers: `$ kubectl rollout restart deployment site`'
           zh-CN: '改成 `PRICE: "20"` 并应用，再换上新容器：`$ kubectl rollout restart deployment site`'
@@ -153,7 +162,8 @@ tasks:
       - traffic: { service: site, page: { contains: 20 } }
       - *inEveryPod
     hints:
-      - text:
+      - when: *stored
+        text:
           en: The ConfigMap is right, so applying it changes nothing. Which pod has another value?
           zh-CN: ConfigMap 是对的，再应用也没用。哪个 Pod 里的值不一样？
       - text:
