@@ -45,6 +45,8 @@ export interface LessonView {
   readonly section?: string;
   /** The layers of the Cluster view that are switched on. */
   readonly layers?: readonly ClusterLayer[];
+  /** The layers that stay hidden. `lanes` is the timeline. */
+  readonly without?: readonly (ClusterLayer | 'lanes')[];
   /** Whether the system namespaces are shown. */
   readonly system?: boolean;
 }

@@ -5,8 +5,8 @@ wordings:
   en: [How does a Secret differ from a ConfigMap?, Why does my pod not see a changed ConfigMap?, Are Secrets encrypted?, How do I pass settings and passwords to a pod?, Why is a subPath mount not updated?]
   zh-CN: [ConfigMap 和 Secret 的区别, 修改 ConfigMap 后为什么不生效, ConfigMap 能热更新吗, Secret 有哪些使用方式, Secret 是加密的吗, 如何管理应用的配置和密码]
 answer:
-  en: Settings are stored apart from the program, and are handed to it as environment variables or as files. A ConfigMap holds ordinary ones, and a Secret confidential ones.
-  zh-CN: 配置与程序分开存放，再以环境变量或文件的形式交给程序。ConfigMap 存放普通配置，Secret 存放敏感信息。
+  en: Settings are stored apart from the program, and handed to it as environment variables or files. Confidential ones go into a Secret.
+  zh-CN: 配置与程序分开存放，再以环境变量或文件的形式交给程序。敏感信息要放进 Secret。
 
 cluster:
   nodes: 1
@@ -78,8 +78,8 @@ thumbnail: 3
 stops:
   - name: { en: As a variable, zh-CN: 作为环境变量 }
     text:
-      en: Your price, 10, is built into the image, so each change needs a new build. Better keep it in an object of its own, a **ConfigMap**, or a **Secret** if it were confidential. We tell the site to fill its environment variable `PRICE` from [this one](configmaps/default/site).
-      zh-CN: 价格 10 写死在镜像里，每次调价都得重新构建。更好的办法是把它单独放进一个对象，叫 **ConfigMap**（机密信息则用 **Secret**）。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。
+      en: Your price, 10, is built into the image. Settings are better kept in a **ConfigMap**, or a **Secret**. We fill the site’s environment variable `PRICE` from [this one](configmaps/default/site).
+      zh-CN: 价格 10 写死在镜像里。配置最好单独放进 **ConfigMap** 或 **Secret**。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。
     keywords: [env, configMapKeyRef, 环境变量]
     do:
       - apply: site.yaml
@@ -197,8 +197,8 @@ stops:
 
   - name: { en: A Secret, zh-CN: Secret }
     text:
-      en: A password belongs in a Secret, which fewer people may read. We give the site one in place of the files, and ask kubectl for its value, which is stored as **base64**.
-      zh-CN: 密码应该放进 Secret，这样就能限制谁可以读。我们去掉挂载的文件，给网站加一个 Secret，再用 kubectl 查它的值，这个值是以 **base64** 形式保存的。
+      en: A password belongs in a Secret, which fewer people may read. We swap the files for one, and ask kubectl for its **base64** value.
+      zh-CN: 密码应该放进 Secret，这样就能限制谁可以读。我们去掉挂载的文件，换上一个 Secret，再用 kubectl 查它的 **base64** 值。
     aside:
       en: The container gets the password as plain text. Protect a Secret by limiting who may read it, and by turning on encryption at rest, so that the cluster stores it encrypted.
       zh-CN: 容器拿到的密码是明文。要保护 Secret，得收紧读取权限，并开启静态加密，让集群把它加密后再保存。
@@ -217,8 +217,8 @@ stops:
     output: true
     subject: [secrets/default/db, variable:PASSWORD]
     says:
-      en: 'It arrives in the same way. It is only encoded, not encrypted: anyone can decode it.'
-      zh-CN: 它进入容器的方式一样。它只是编码过，并没有加密，谁都能还原。
+      en: 'A Secret is only encoded, not encrypted: anyone can decode it.'
+      zh-CN: Secret 只是编码过，并没有加密，谁都能还原。
     goal:
       - exec: { selector: app=site, command: printenv PASSWORD, equals: example }
       - ran: { command: get secret, output: { equals: ZXhhbXBsZQ== decodes to example } }

@@ -9,7 +9,7 @@ about:
   en: Change a setting, and get it to every program that uses it.
   zh-CN: 修改一项配置，让用到它的程序都生效。
 cluster: { behaviorVersion: 12, nodes: 2 }
-view: { name: cluster, layers: [settings] }
+view: { name: cluster, layers: [settings], without: [lanes, versions] }
 
 files:
   - name: concert.yaml

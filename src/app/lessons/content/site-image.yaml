@@ -69,7 +69,7 @@ tasks:
     ask:
       en: Visitors still get the one line. Make `site.yaml` run your image, whose nginx listens on port 80.
       zh-CN: 访客看到的还是那一句话。修改 `site.yaml`，让它运行你的镜像，其中的 nginx 监听 80 端口。
-    view: cluster
+    view: { name: cluster, without: [lanes] }
     wanted:
       en: Every visitor gets your page.
       zh-CN: 每位访客都看到你的页面。

@@ -7,7 +7,7 @@ about:
   zh-CN: 把被同事的测试版抢走的访客找回来。
 site: image
 cluster: { behaviorVersion: 12, nodes: 2 }
-view: { name: cluster, layers: [labels] }
+view: { name: cluster, layers: [labels], without: [lanes, versions] }
 quiet: true
 nodeDetails: []
 

@@ -13,7 +13,7 @@ cluster:
     - { name: node-1, cpu: 1 }
     - { name: node-2, cpu: 1 }
     - { name: node-3, cpu: 1 }
-view: { name: cluster, layers: [requests] }
+view: { name: cluster, layers: [requests], without: [lanes, versions] }
 quiet: true
 nodeDetails: []
 
@@ -46,8 +46,8 @@ tasks:
       en: The neighbours are moving in
       zh-CN: 邻居们要搬进来了
     ask:
-      en: "Your site has reserved nothing. Reserve 0.4 CPU for each pod, written `400m`. In `site.yaml`, add this below `image`, at the same depth:\n\n`resources: {requests: {cpu: 400m, memory: 64Mi}}`"
-      zh-CN: "你的网站还没有预留任何资源。给每个 Pod 预留 0.4 个 CPU，写作 `400m`。在 `site.yaml` 里，把这一行加在 `image` 下面并对齐：\n\n`resources: {requests: {cpu: 400m, memory: 64Mi}}`"
+      en: "Your site has reserved nothing. Reserve 0.4 CPU for each pod, written `400m`. In `site.yaml`, add this below `image`, at the same depth:\n\n`resources: {requests: {cpu: 400m}}`"
+      zh-CN: "你的网站还没有预留任何资源。给每个 Pod 预留 0.4 个 CPU，写作 `400m`。在 `site.yaml` 里，把这一行加在 `image` 下面并对齐：\n\n`resources: {requests: {cpu: 400m}}`"
     wanted:
       en: Two pods of your site each reserve `400m`.
       zh-CN: 网站的两个 Pod 各预留 `400m`。
@@ -66,7 +66,7 @@ tasks:
           zh-CN: '`resources` 的开头要和 `image` 的 `i` 对齐。漏了 `m`，400 就成了 400 个 CPU。'
     solution:
       apply: site.yaml
-      set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests': { cpu: 400m, memory: 64Mi } } }
+      set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests': { cpu: 400m } } }
     nearMisses:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests': { cpu: 400 } } } }
     learned:
@@ -125,16 +125,7 @@ tasks:
     wanted:
       en: Each pod is on a node with room for it, or left Pending.
       zh-CN: 每个 Pod 都分到放得下它的节点，放不下就留在 Pending。
-    steps:
-      - text:
-          en: Place your copy
-          zh-CN: 安排你的副本
-        goal: { objects: { kind: deployment, name: site, where: { status.readyReplicas: 3 } } }
-      - text:
-          en: Decide about the others
-          zh-CN: 处理另外两个
-        entries: [1]
-    goal: [{ seat: {} }]
+    goal: { objects: { kind: deployment, name: site, where: { status.readyReplicas: 3 } } }
     hints:
       - text:
           en: Add the pod’s request to those that a node already has. The sum must not be over its one CPU.

@@ -16,7 +16,7 @@ site:
       data:
         PRICE: "15"
 cluster: { behaviorVersion: 12, nodes: 2 }
-view: { name: cluster, layers: [settings] }
+view: { name: cluster, layers: [settings], without: [lanes, versions] }
 quiet: true
 nodeDetails: []
 
@@ -52,8 +52,8 @@ tasks:
       - actions: { apply: site.yaml }
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].envFrom': [{ configMapRef: { name: prices } }] } } }
     learned:
-      en: The ConfigMap overrides the image’s price. As before, new pods can cost a few visits.
-      zh-CN: ConfigMap 覆盖了镜像里的价格。和之前一样，换 Pod 时可能丢掉少数访问。
+      en: Each visit now gets the ConfigMap’s price, not the image’s.
+      zh-CN: 现在每次访问看到的都是 ConfigMap 里的价格，而不是镜像里的。
 
   - title:
       en: Business is good
@@ -100,19 +100,19 @@ tasks:
       - actions: [*restart, *raise]
       - actions: { apply: site.yaml, set: { ConfigMap/site: { data.PRICE: 20 } } }
     learned:
-      en: One number, and no build. Only the change of pods still costs visits.
-      zh-CN: 只改了一个数字，不用构建。只是换 Pod 时仍会丢掉一些访问。
+      en: No build was needed. Topic 12 saves the visits that new pods cost.
+      zh-CN: 不用构建了。换 Pod 时丢掉的访问，到主题 12 再解决。
 
   - title:
       en: A visitor complains
       zh-CN: 有访客投诉
     ask:
-      en: Watch the window, and find out who has the wrong price.
-      zh-CN: 留意访客的窗口，找出是谁的价格不对。
+      en: Find the wrong price.
+      zh-CN: 找出不对的价格。
     predict:
       - ask:
-          en: A colleague sets your price to 999, and soon corrects it. In between, one container crashes. What do visitors see afterwards?
-          zh-CN: 同事误把价格改成 999，很快又改了回来。其间有一个容器崩溃了。之后访客看到的是多少？
+          en: For a minute, the ConfigMap says 999 by mistake, and one container restarts. What do visitors see afterwards?
+          zh-CN: ConfigMap 被误改成 999，一分钟后才改回来，其间有一个容器重启了。之后访客看到的是多少？
         options:
           - text:
               en: All of them see 20
@@ -174,8 +174,8 @@ tasks:
     nearMisses:
       - actions: { apply: site.yaml }
     learned:
-      en: Every visit gets the same price again.
-      zh-CN: 每次访问看到的价格又一致了。
+      en: Each visit gets 20 again.
+      zh-CN: 每次访问看到的又都是 20 了。
 
 debrief:
   en: Settings live outside the image. A container reads its variables once, when it starts.

@@ -76,6 +76,10 @@ const view = z
         .optional()
         .describe('A section of the view.'),
       layers: z.array(z.enum(CLUSTER_LAYERS)).optional().describe('The layers of the Cluster view that are switched on.'),
+      without: z
+        .array(z.enum([...CLUSTER_LAYERS, 'lanes']))
+        .optional()
+        .describe('The layers to hide. `lanes` hides the timeline.'),
       system: z.boolean().optional().describe('Shows the system namespaces.'),
     }),
   ])

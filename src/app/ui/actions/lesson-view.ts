@@ -22,10 +22,11 @@ import { openInspector } from './layout.ts';
 const isObjectKey = (id: string): boolean => id.split('/').length > 2;
 
 /** Opens a view with its selection. The inspector opens only if a tab is named. */
-export function showLessonView({ name, select: selected, tab, level, section, layers, system, explorer, request }: LessonView): void {
+export function showLessonView(view: LessonView): void {
+  const { name, select: selected, tab, level, section, layers, without, system, explorer, request } = view;
   showView(name);
   showHostProcesses(undefined);
-  showNamedLayers(layers);
+  showNamedLayers(layers, without);
   showNodeSection(NODE_PICTURES.find((id) => id === section) ?? 'processes');
   showAppPicture(APP_PICTURES.find((id) => id === section) ?? 'objects');
   // A lesson that names no picture may ask about hops, so it gets the packet path.

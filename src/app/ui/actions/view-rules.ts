@@ -171,6 +171,12 @@ function hostProcessesOf({ lesson }: LessonState, { demo, scene }: DemoState): b
   return lesson.hostProcesses ?? (opensNodeView ? true : undefined);
 }
 
+/** A task without a view keeps that of the task before it. */
+function hidesLanes({ lesson, at }: LessonState): boolean {
+  const view = lesson?.tasks.slice(0, at + 1).findLast((task) => task.view)?.view ?? lesson?.view;
+  return view?.without?.includes('lanes') === true;
+}
+
 /** A presenter says what the components do, so only a reader's picture adds that. */
 function newComponentsOf({ lesson }: LessonState, { scene }: DemoState, isReading: boolean): readonly string[] {
   if (isReading) return scene?.unnamed ?? [];
@@ -192,10 +198,12 @@ export function viewRulesOf(mode: Mode, { lesson, demo, stop, playback, layout }
   const hasOwnSteps = mode.name === 'exploring' && layout.showsScheduling === true;
   const isSlide = (hasStops || hasOwnSteps) && isPresenting && hasRoomForSlide;
   const isReadyDemo = base === 'demo' && demo.demo.readyId !== undefined && !isOnOwnDetour(demo);
+  const stopRules = stopRulesOf(demo, stop);
 
   return {
     ...taskRulesOf(lesson),
-    ...stopRulesOf(demo, stop),
+    ...stopRules,
+    showsLanes: stopRules.showsLanes && !hidesLanes(lesson),
     driver,
     canChoosePicture: driver === 'user' || driver === 'board',
     isSimulated: base !== 'realCluster',

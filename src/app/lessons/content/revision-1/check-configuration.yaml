@@ -1,4 +1,4 @@
-same: id view ability docs
+same: id ability docs
 variables:
   WORDS:
     - Open on Sunday
@@ -13,6 +13,10 @@ about:
 cluster:
   behaviorVersion: 11
   nodes: 2
+view:
+  name: cluster
+  layers:
+    - settings
 files:
   - name: site.yaml
     text: |
