@@ -176,7 +176,7 @@ tasks:
       - text:
           en: A server answers
           zh-CN: 有服务器应答
-        goal: { output: { of: 'curl -s localhost:8080', exitCode: 0 } }
+        goal: [{ ran: { command: 'docker .*run', exitCode: 0 } }, { output: { of: 'curl -s localhost:8080', exitCode: 0 } }]
       - text:
           en: It has your page
           zh-CN: 它显示你的页面
