@@ -67,6 +67,7 @@ export type CauseActor =
         | 'podSecurity'
         | 'apiServer'
         | 'user'
+        | 'others'
         | 'program'
         | 'metrics';
     }

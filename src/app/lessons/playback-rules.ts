@@ -21,6 +21,9 @@ const PROMPT_US = 1_000_000;
 /** A goal that holds at the end of a step this long counts at once, because the next step may undo it, as a retry ends a back-off. */
 const LASTING_US = 10_000_000;
 
+/** Only the events can show whether the student's changes are enough. */
+const BEFORE_EVENTS: Feedback = { state: 'onTheWay', unmet: { condition: { events: { count: 1 } }, now: { code: 'eventsAhead' } } };
+
 interface FeedbackOptions extends Partial<Pick<OpenTask, 'hidesCauses' | 'localLine'>> {
   /** The cluster is idle. At the deeper levels, that comes a little before the story's end. */
   readonly isQuiet?: boolean;
@@ -176,6 +179,7 @@ export class TaskPlayback {
     if (task.tryAgain && lastCheck?.isLost && !refused && !localLine?.stderr)
       return (await import('./feedback/lost-try.ts')).feedbackOnLostTry(lastCheck, open, inputs);
     if (inputs.length === 0 && context.answer === undefined && localLine === undefined) return { state: 'untouched' };
+    if (task.tryAgain === 'changes' && lastCheck?.isBeforeEvents && !refused && !localLine?.stderr) return BEFORE_EVENTS;
 
     const { feedbackOn, feedbackOnChecklist } = await import('./feedback/feedback.ts');
     if (task.checklist) return feedbackOnChecklist(open, inputs, this.lastCheck?.items ?? []);

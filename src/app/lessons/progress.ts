@@ -42,7 +42,9 @@ export async function ownChanges(includesCurrentTask: boolean): Promise<readonly
   const { setupInputs, fromPosition } = currentContext(lesson);
   const { inputs, outputs } = useWorld.getState().model;
   const outputOf = new Map(outputs.map((output) => [output.inputIndex, output]));
-  const solving = new Set(records().map(({ solvedAt }) => solvedAt?.after?.input));
+  // Events may come between the student's last change and the moment at which it proves right.
+  const lastOwnUpTo = (last = -1): number => inputs.findLastIndex(({ input }, index) => index <= last && !input.event);
+  const solving = new Set(records().map(({ solvedAt }) => lastOwnUpTo(solvedAt?.after?.input)));
   const own = inputs.flatMap(({ input, position }, index) => {
     const isIncluded = index >= setupInputs && !input.event && (includesCurrentTask || position < fromPosition);
     return isIncluded ? { index, input, output: outputOf.get(index), hasSolvedTask: solving.has(index) } : [];

@@ -147,6 +147,14 @@ function seats(user: User): void {
   user.submitInput({ type: 'seat', action: { type: 'leave' } }, 60);
 }
 
+function taskEvents(user: User): void {
+  user.submitInput({ type: 'assume', programs: { '*': { startSeconds: 3, visitsPerSecond: 100 } }, endpointDelayMs: 0 }, 1);
+  user.kubectl('create deployment web --image=nginx:1.27 --replicas=2');
+  user.kubectl('expose deployment web --port=80 --type=NodePort');
+  user.submitInput({ type: 'visitors', kind: 'Service', namespace: 'default', name: 'web', rate: 1, node: 'node-1' }, 5);
+  user.submitInput({ type: 'nodeStop', node: 'node-1', event: { task: 0, index: 0 } }, 60);
+}
+
 const COURSE_CHANGE = planClusterChange(configOf(3), { nodeNames: ['master', 'worker01'], isPromptOnNode: true });
 
 interface Scenario {
@@ -164,6 +172,7 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'course-cluster': { config: changedConfig(configOf(3), COURSE_CHANGE), play: courseCluster },
   'assumed-programs': { config: configOf(3), play: assumedPrograms },
   seats: { config: configOf(3), play: seats },
+  'task-events': { config: configOf(3), play: taskEvents },
 };
 
 export function playScenario({ config, play }: Scenario): WorldHost {

@@ -78,7 +78,7 @@ setup:
   - run: docker build -t student/site:v1 .
   - run: docker push student/site:v1
   - apply: service.yaml
-  - visitors: { service: site, rate: 1 }
+  - visitors: { service: site, rate: 2 }
 
 thumbnail: 3
 stops:

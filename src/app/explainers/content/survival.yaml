@@ -194,7 +194,7 @@ stops:
       en: We power off node-2, where the pod with the uploads runs. Kubernetes cannot tell a dead node from one that is cut off and still writes, so it leaves a ReadWriteOnce disk where it is. An administrator has to confirm that the node is off.
       zh-CN: 保存上传文件的 Pod 在 node-2 上，现在给它断电。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘，所以不会挪动 ReadWriteOnce 的磁盘，要由管理员确认节点确实已经断电。
     do:
-      - visitors: { service: site, rate: 1 }
+      - visitors: { service: site, rate: 2 }
       - *powerOn
       - run: kubectl scale deployment site --replicas=1
       - run: kubectl cordon node-1
@@ -205,7 +205,7 @@ stops:
     play: [nodeStop, nodeLost, evictAndReplace, multiAttach]
     cause: none
     subject: [persistentvolumeclaims/default/data]
-    view: *overTime
+    view: *plain
     says:
       en: The disk stays attached to the lost node, so the new pod cannot start.
       zh-CN: 磁盘还挂在失联的节点上，所以新 Pod 无法启动。

@@ -70,7 +70,7 @@ files:
         containers:
           - name: writer
             image: busybox:1.36
-            command: [sh, -c, 'echo Bob ★★★★ >> /data/index.html; sleep infinity']
+            command: [sh, -c, 'echo "<p>Bob ★★★★" >> /data/index.html; sleep infinity']
             volumeMounts:
               - {name: data, mountPath: /data}
         volumes:
@@ -157,57 +157,56 @@ files:
                 $KNOB(volume.source)
 setup:
   - run: kubectl apply -f cloud-disk.yaml -f site.yaml
-  - visitors: { service: site, rate: 2 }
+  - visitors: { service: site, rate: 5 }
   - &review
-    run: kubectl exec deployment/site -- sh -c 'echo Ann ★★★★★ >> index.html'
+    run: kubectl exec deployment/site -- sh -c 'echo "<p>Ann ★★★★★" >> index.html'
 
 thumbnail: 4
 stops:
   - name: { en: A volume in the pod, zh-CN: Pod 里的卷 }
     text:
-      en: Ann has left a review on [your page](#visitor-window). It is kept in [a volume](#sandbox-volume) of the simplest kind, an **emptyDir**. What does that survive?
-      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它保存在最简单的一种[卷](#sandbox-volume)里，叫 **emptyDir**。这种卷经得起什么？
+      en: Ann has left a review on [your page](#visitor-window). It is kept in a volume of [its pod](pods/default/site-*), an **emptyDir**. What does that survive?
+      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它保存在 [Pod](pods/default/site-*) 的一个 **emptyDir** 卷里。这种卷经得起什么？
     keywords: [emptyDir, hostPath, 存储卷, 数据卷]
-    label: { en: new pod, zh-CN: 换 Pod }
+    label: { en: new container, zh-CN: 换容器 }
     do:
-      - run: kubectl delete pod $POD(site)
-    view: &inside { name: cluster, layers: [inside], without: [lanes, labels, zones], nodeDetails: [] }
-    subject: [podVolume]
+      - fault: { type: containerKill, namespace: default, pod: $POD(site), container: site }
+    view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
+    subject: [visitorWindow]
     lines: &emptyDir |
       volumes:
         - name: data
           emptyDir: {}
-    play: [teardown, volume, start]
+    play: [crash, restart]
     says:
-      en: The review is gone. The emptyDir went with its pod.
-      zh-CN: 评价不见了：emptyDir 随 Pod 一起删除了。
-    goal:
-      - { output: { of: 'curl -s 203.0.113.2', matches: '\S' } }
-      - not: &reviewed { output: { of: 'curl -s 203.0.113.2', contains: Ann ★★★★★ } }
+      en: After a crash the review is still there, because the pod is the same.
+      zh-CN: 容器崩溃之后评价还在，因为 Pod 还是原来那个。
+    goal: &reviewed
+      traffic: { service: site, page: { contains: Ann ★★★★★ } }
     choices:
-      - label: { en: new container, zh-CN: 换容器 }
+      - label: { en: new pod, zh-CN: 换 Pod }
         do:
-          - fault: { type: containerKill, namespace: default, pod: $POD(site), container: site }
-        view: *inside
-        subject: [podVolume]
+          - run: kubectl delete pod $POD(site)
+        subject: [visitorWindow]
         lines: *emptyDir
-        play: [crash, restart]
+        play: [teardown, volume, start]
         says:
-          en: The review is still there, because the pod is the same.
-          zh-CN: 评价还在，因为 Pod 还是原来那个。
-        goal: *reviewed
+          en: The review is gone. The emptyDir went with its pod.
+          zh-CN: 评价不见了：emptyDir 随 Pod 一起删除了。
+        goal:
+          traffic: { service: site, page: { lacks: Ann ★★★★★ } }
 
   - name: { en: Ask for storage, zh-CN: 申请存储 }
     text:
-      en: Ask for lasting storage with a **PersistentVolumeClaim**, or [claim](#cluster-claim).
-      zh-CN: 想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
+      en: A new pod would lose the review. Ask for lasting storage with a **PersistentVolumeClaim**, or [claim](#cluster-claim).
+      zh-CN: Pod 一换，评价就会丢。想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
     aside:
       en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed.
       zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - apply: claim.yaml
-    view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
+    view: *storage
     cause: none
     subject: [claim]
     lines: |
@@ -226,8 +225,8 @@ stops:
 
   - name: { en: A disk is made, zh-CN: 制备磁盘 }
     text:
-      en: Your pod now names the claim, and Ann writes again.
-      zh-CN: 让你的 Pod 改用这个 PVC，再请 Ann 重写一次评价。
+      en: A new pod names the claim. The emptyDir is lost, so Ann writes again.
+      zh-CN: 换一个使用这个 PVC 的新 Pod。emptyDir 随之丢失，只好请 Ann 再写一次。
     aside:
       en: The StorageClass’s plugin, a **CSI driver**, creates the disk. The cluster records it as a **PersistentVolume** (PV). This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
       zh-CN: 磁盘由 StorageClass 指定的存储插件，即 **CSI 驱动**创建，集群把它记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，它在被申领之前是 `Available`。

@@ -3,7 +3,7 @@ export default {
   began: 'It began as one pod that said “{{words}}”. Now it has:',
   parts: {
     image: 'your own page, in the image {{image}}',
-    replicas: 'a load balancer in front of its replicas, now {{replicas}}',
+    replicas: 'a load balancer, with {{replicas}} replicas behind it',
     settings: 'a price that changes without a new image',
     release: 'releases that lose no visit',
     uploads: 'uploads that outlive their pod',

@@ -169,6 +169,7 @@ export default {
       eviction: 'eviction controller',
       garbage: 'garbage collector',
       user: 'You',
+      others: 'Others',
       program: 'its program',
       metrics: 'metrics-server',
     },

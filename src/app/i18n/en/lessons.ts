@@ -153,7 +153,7 @@ export default {
     noCommand: 'You have run no command in this task.',
     noAnswer: 'You have not entered an answer.',
     otherAnswer: 'The answer that you entered does not fit the cluster as it is now.',
-    eventsAhead: 'Something has yet to happen in this task.',
+    eventsAhead: 'The test is still to come.',
     failedLate: 'Visits that have failed after the first {{seconds}} seconds: {{failed}}.',
     noSeat: 'You have not taken this task’s seat.',
     inSeat: 'You are in the seat. Leave it once the round is over.',

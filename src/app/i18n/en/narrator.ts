@@ -3,7 +3,7 @@ export default {
   why: 'Why?',
   because: 'Back to its cause',
   idle: 'The cluster is at rest.',
-  did: { command: 'You ran {{name}}.', visit: 'You opened {{name}}.', other: 'Your action: {{name}}.' },
+  did: { command: 'You ran {{name}}.', visit: 'You opened {{name}}.', other: 'Your action: {{name}}.', event: 'Meanwhile: {{name}}.' },
   given: '{{action}} Play or step to see what happens next.',
   off: 'The cluster has not started yet: play or step to watch it come up.',
   on: 'The machines are powered on; nothing has been sent yet.',

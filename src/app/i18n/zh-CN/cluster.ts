@@ -153,6 +153,7 @@ export default {
       eviction: '驱逐控制器',
       garbage: '垃圾收集器',
       user: '你',
+      others: '别人',
       program: '其中的程序',
       metrics: 'metrics-server',
     },

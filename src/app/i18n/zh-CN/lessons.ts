@@ -147,7 +147,7 @@ export default {
     noCommand: '你在本任务中还没有运行命令。',
     noAnswer: '你还没有填写答案。',
     otherAnswer: '你填写的答案与集群现在的状态不符。',
-    eventsAhead: '这个任务里还有事情没有发生。',
+    eventsAhead: '考验还在后面。',
     failedLate: '过了最初的 {{seconds}} 秒，仍有 {{failed}} 次访问失败。',
     noSeat: '你还没有坐上这个任务的席位。',
     inSeat: '你正在席位上。这一轮结束后再离开。',

@@ -3,7 +3,7 @@ export default {
   why: '为什么？',
   because: '回到起因',
   idle: '集群处于静止状态。',
-  did: { command: '你运行了 {{name}}。', visit: '你访问了 {{name}}。', other: '你的操作：{{name}}。' },
+  did: { command: '你运行了 {{name}}。', visit: '你访问了 {{name}}。', other: '你的操作：{{name}}。', event: '就在这时：{{name}}。' },
   given: '{{action}}播放或单步前进，看看接下来会发生什么。',
   off: '集群尚未启动：播放或单步前进，观看启动过程。',
   on: '机器已通电，各组件还没有发出任何消息。',

@@ -18,7 +18,7 @@ setup:
     files:
       - name: start.sh
         text: |
-          exec sleep infinity
+          echo "cannot read menu.json"; exit 1
   - run: docker push student/site:hotfix
   # The pod with the disk would be stuck after the loss of its node, which is another lesson.
   - run: kubectl cordon node-2
@@ -71,7 +71,7 @@ tasks:
       zh-CN: 人潮还没散，你的同事又有了新点子。
     events:
       - run: kubectl set image deployment/site site=student/site:hotfix
-        says: { en: They release a version that never becomes ready., zh-CN: 同事发布了一个始终无法就绪的版本。 }
+        says: { en: They release a version that crashes., zh-CN: 同事发布了一个一启动就崩溃的版本。 }
       - run: sleep 20
     tryAgain: changes
     wanted:
@@ -84,8 +84,8 @@ tasks:
           en: The Deployment now has too few replicas. Applying `site.yaml` also sets the number that is written there.
           zh-CN: 现在 Deployment 的副本太少了。应用 `site.yaml` 时，副本数也会变成文件里写的那个。
       - text:
-          en: Your probe keeps visitors from the broken pods. But count the good ones. By default, an update may stop a quarter of them at once.
-          zh-CN: 有探针在，访客不会碰到坏掉的 Pod。可是数一数正常的还剩几个：默认情况下，更新一开始就可以停掉其中的四分之一。
+          en: The broken pods are not ready, so they get no visits. But count the good ones. By default, an update may stop a quarter of them at once.
+          zh-CN: 坏掉的 Pod 没有就绪，收不到访问。可是数一数正常的还剩几个：默认情况下，更新一开始就可以停掉其中的四分之一。
       - text:
           en: 'Keep a spare replica, or add `strategy: {rollingUpdate: {maxUnavailable: 0}}` below `replicas`. Apply, and press **Try again**.'
           zh-CN: '可以多留一个副本，也可以在 `replicas` 下面加上 `strategy: {rollingUpdate: {maxUnavailable: 0}}`。应用之后，点击**再试一次**。'
@@ -101,8 +101,8 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.strategy.rollingUpdate.maxSurge: 3 } } }
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 3, spec.strategy.rollingUpdate.maxUnavailable: 0 } } }
     learned:
-      en: Your probe kept visitors from the broken pods, and enough good ones stayed.
-      zh-CN: 探针没让访客碰到坏掉的 Pod，正常的 Pod 也留够了。
+      en: The broken pods got no visits, and enough good ones stayed.
+      zh-CN: 坏掉的 Pod 没有收到访问，正常的 Pod 也留够了。
 
   - title: { en: '10 pm: clean up', zh-CN: 晚上十点，收拾残局 }
     ask:
@@ -150,7 +150,9 @@ tasks:
       en: After the first minute, no visit fails. At most eight replicas.
       zh-CN: 最多用八个副本，一分钟之后不再有访问失败。
     hints:
-      - when: { not: &hit { objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-2 } } } }
+      - when:
+          - events: { count: 2 }
+          - not: &hit { traffic: { service: site, failed: { min: 1 }, since: task } }
         text:
           en: On a real night, you would not know which node fails. Let your pods use all three.
           zh-CN: 现实中你不会知道哪个节点要出故障，请让 Pod 用上全部三个节点。
@@ -172,8 +174,32 @@ tasks:
     nearMisses:
       - actions: { run: kubectl scale deployment site --replicas=6 }
     learned:
-      en: Midnight. A third of your machines is dark, and every visitor gets your page.
-      zh-CN: 午夜到了。三台机器黑了一台，每位访客照样能看到你的网页。
+      en: For five minutes you had only two nodes, and they served everyone.
+      zh-CN: 有五分钟你只剩两个节点，它们照样接待了每一位访客。
+
+  - title: { en: Midnight, zh-CN: 午夜 }
+    ask:
+      en: 'You have watched other people’s visits all night. Now it is your turn: `open http://203.0.113.2`'
+      zh-CN: 看了一整晚别人的访问，现在轮到你了：`open http://203.0.113.2`
+    events:
+      - visitors: { service: site, rate: 5 }
+        says: { en: The crowd goes home., zh-CN: 人潮散去了。 }
+      - fault: { type: nodeStart, node: node-2 }
+        says: { en: The power is back., zh-CN: 来电了。 }
+    browser: true
+    wanted:
+      en: Be the night’s last visitor.
+      zh-CN: 做今晚的最后一位访客。
+    hint:
+      en: Click the address in the task.
+      zh-CN: 点击任务里的地址。
+    goal:
+      visited: { url: '203\.0\.113\.|:{{port}}', page: { matches: '\S' } }
+    solution:
+      visit: http://203.0.113.2/
+    learned:
+      en: Still open.
+      zh-CN: 它还开着。
 
 debrief:
   en: Your site came through a crowd, a bad release and a lost node. Each time, you had prepared it.

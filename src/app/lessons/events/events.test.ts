@@ -70,6 +70,21 @@ test('a failed visit loses the try, and Try again repeats only the changes that 
   expect(rewindOf({ ...task, tryAgain: 'files' }, context, session)).toEqual({ undoCount: 5, repeated: [] });
 });
 
+test('visits that fail while the student prepares do not lose the try', async () => {
+  const driver = hostDriver();
+  await setUp(lesson, driver);
+  const commands = ['kubectl scale deployment web --replicas=0', 'sleep 90'];
+  await performAll(
+    commands.map((command) => ({ command })),
+    [],
+    driver,
+  );
+  await settle(driver);
+
+  const check = await checkGoal(task.goal, driver, context);
+  expect([check.finding?.code, check.isBeforeEvents, check.isLost]).toEqual(['failedLate', true, undefined]);
+});
+
 test.each([
   ['an event that is two actions', '- run: sleep 90', '- { run: sleep 90, visit: "http://web/" }', /oneOfFields/],
   ['an event that applies a missing file', '- run: sleep 90', '- apply: web.yaml', /web\.yaml/],

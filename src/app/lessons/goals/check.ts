@@ -28,6 +28,8 @@ export interface GoalCheck {
   readonly needsInput: boolean;
   /** Something has happened after which the goal can never hold, such as a failed visit. */
   readonly isLost?: boolean;
+  /** The task has events, and none has happened yet. */
+  readonly isBeforeEvents?: boolean;
   /** The moment that was checked. */
   readonly at: Moment;
   /** The time at which the goal's commands ended in their copies of the cluster. */
@@ -125,10 +127,13 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
     if (condition.seat) return holds(condition);
     return answersOf.get(condition)?.length !== 0 || (condition.ran !== undefined && isRunning) || holds(condition);
   };
-  const isLost = !isPossible(goal, (condition) => {
+  const isNotLost = (condition: SingleGoal): boolean => {
     const [kind, spec] = kindOf(condition);
     return !kind.isLost?.(spec, evidenceFor(condition));
-  });
+  };
+  // A try begins with its first event, so nothing that happens while the student prepares can lose it.
+  const isBeforeEvents = hasCondition(goal, 'events') && observed.inputs.every(isOwn);
+  const isLost = !isBeforeEvents && !isPossible(goal, isNotLost);
   const { position, atUs } = observed;
   const seenUs = [...answersOf.values()].flat().reduce((latest, each) => Math.max(latest, each.type === 'tryOut' ? each.endUs : 0), atUs);
   const [isMet, needsInput, culprit] = [combine(goal, holds), isLost || !isPossible(goal, canHold), culpritOf(goal, holds)];
@@ -136,6 +141,7 @@ function judge(goal: Goal, observed: ObserveAnswer, typedAnswer: string | undefi
     holds: isMet,
     needsInput,
     ...(isLost && { isLost }),
+    ...(isBeforeEvents && { isBeforeEvents }),
     at: { position, atUs },
     seenUs,
     culprit,

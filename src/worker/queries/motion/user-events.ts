@@ -170,9 +170,8 @@ function eventsOfInput(
   const direct = directDeed(given, pods);
   if (direct) {
     const target = { type: 'other', name: String(direct.deed.params?.['name'] ?? '') } as const;
-    return [
-      { cause: { kind: 'fault', actor: { type: 'user' }, target, ...direct, tone: 'now', messageIds: [] }, position: given.position + 1 },
-    ];
+    const actor = { type: given.input.event ? 'others' : 'user' } as const;
+    return [{ cause: { kind: 'fault', actor, target, ...direct, tone: 'now', messageIds: [] }, position: given.position + 1 }];
   }
 
   const changes = exchanges.filter(({ request }) => request.verb !== 'watch' && changesObject(request));

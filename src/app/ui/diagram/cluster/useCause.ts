@@ -72,7 +72,7 @@ function layOutCauses(
 ): DrawnCauses {
   const routes = causes.flatMap((cause) => routeIn(pictures, cause));
   const actorOf = ({ cause, placed }: RoutedCause): CauseStop | [] =>
-    cause.actor.type === 'user' && cause.route.length < 2
+    (cause.actor.type === 'user' || cause.actor.type === 'others') && cause.route.length < 2
       ? []
       : hasArrived || cause.kind !== 'refuse'
         ? placed.actor

@@ -38,7 +38,9 @@ interface CaptionState {
 }
 
 /** Returns what the user did, unless the input only continues an earlier one or reads for a client. */
-function nameAction(input: UserInput): { readonly kind: 'command' | 'visit' | 'other'; readonly name: string } | undefined {
+function nameAction(input: UserInput): { readonly kind: 'command' | 'visit' | 'other' | 'event'; readonly name: string } | undefined {
+  if (input.event)
+    return { kind: 'event', name: input.type === 'kubectl' ? shortenImages(formatCommand(input)) : titleText(titleOf(input)) };
   if (input.type === 'kubectl') return { kind: 'command', name: shortenImages(formatCommand(input)) };
   if (input.type === 'visit') return { kind: 'visit', name: input.url };
   return isQuiet(input) ? undefined : { kind: 'other', name: titleText(titleOf(input)) };

@@ -6,7 +6,6 @@ import type { Lesson } from '#app/lessons/lesson.ts';
 import { finishedSiteOf } from '#app/lessons/site/finished.ts';
 import { DEFAULT_CHOICES } from '#app/lessons/site/site.ts';
 import { currentSite, storedSite } from '#app/lessons/site/store.ts';
-import { openSavedCluster } from '#app/state/clusters/open.ts';
 import { openLessonMenu } from '#app/ui/actions/course-menu.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { restartLesson } from '#app/ui/actions/start-lesson.ts';
@@ -15,7 +14,7 @@ import { Icon } from '#app/ui/kit/Icon.tsx';
 import lessonStyles from '../lessons/Lessons.module.css';
 import { MainButton } from '../lessons/main-button/MainButton.tsx';
 import styles from './Closing.module.css';
-import { keepSite } from './keep-site.ts';
+import { keepSite, openKeptSite } from './keep-site.ts';
 import { TakeHomeDialog } from './TakeHomeDialog.tsx';
 
 const PARTS = ['image', 'replicas', 'settings', 'release', 'uploads'] as const;
@@ -48,7 +47,7 @@ export function Closing({ lesson }: { readonly lesson: Lesson }): React.JSX.Elem
       {clusterId && <p data-testid="site-kept">{t('kept', { name })}</p>}
       <div className={lessonStyles['help']}>
         <MainButton label={t('home.open')} testId="site-take-home" run={() => setTakingHome(true)} />
-        <Button look="outlined" unavailable={!clusterId} data-testid="site-open" onClick={() => void openSavedCluster(clusterId ?? '')}>
+        <Button look="outlined" unavailable={!clusterId} data-testid="site-open" onClick={() => void openKeptSite(clusterId ?? '', site)}>
           {t('open')}
         </Button>
         <Button look="outlined" data-testid="lesson-choose" onClick={() => openLessonMenu()}>

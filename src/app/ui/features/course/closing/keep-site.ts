@@ -5,8 +5,9 @@ import type { Lesson } from '#app/lessons/lesson.ts';
 import { setUp } from '#app/lessons/run/solve.ts';
 import type { FinishedSite } from '#app/lessons/site/finished.ts';
 import { actsThatRun } from '#app/lessons/site/lesson.ts';
-import { library } from '#app/state/clusters/open.ts';
+import { library, openSavedCluster } from '#app/state/clusters/open.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
+import { activateFile, useFiles } from '#app/ui/actions/files/files.ts';
 import { importFiles } from '#app/ui/actions/start-lesson.ts';
 
 /** Holds the id of the kept cluster, and a hash of the files from which it was made. */
@@ -28,6 +29,14 @@ async function addCluster(lesson: Lesson, site: FinishedSite, name: string): Pro
   } finally {
     copy.close();
   }
+}
+
+/** Opens the kept cluster, with the site's manifest in the editor. */
+export async function openKeptSite(clusterId: string, { files: [manifest] }: FinishedSite): Promise<void> {
+  if ((await openSavedCluster(clusterId)) !== 'opened') return;
+
+  const file = useFiles.getState().files.find(({ text }) => text === manifest?.text);
+  if (file) activateFile(file.id);
 }
 
 let pending: Promise<unknown> = Promise.resolve();

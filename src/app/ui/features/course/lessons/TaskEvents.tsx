@@ -1,7 +1,7 @@
 // Lets a task's events happen, and lists those that have.
-import { useEffect } from 'react';
+import { useEffect, useRef } from 'react';
 import { givenEvents } from '#app/lessons/events/events.ts';
-import type { ActionTask } from '#app/lessons/lesson.ts';
+import type { Act, ActionTask } from '#app/lessons/lesson.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { useClock } from '#app/state/clock.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -12,6 +12,8 @@ import { Words } from './Words.tsx';
 
 /** The student sees the calm picture, or the last event's outcome, for this long. */
 const EVENT_DELAY_MS = 1_500;
+/** A task that the student is to prepare for can be read before its first event. */
+const READING_DELAY_MS = 6_000;
 
 /** Gives the next event whenever playback has come to rest by itself, at the newest moment. */
 export function useTaskEvents(): void {
@@ -23,11 +25,18 @@ export function useTaskEvents(): void {
     return isAtRest && !isMoving && !state.isBusy && !state.isJudging ? nextEvent(state, worldState) : undefined;
   });
 
+  const seen = useRef(new WeakSet<Act>());
+  const task = state.lesson?.tasks[state.at];
+  const isPreparedFor = task?.kind === 'deed' && task.tryAgain === 'changes';
+
   useEffect(() => {
     if (!due) return undefined;
-    const timer = setTimeout(() => void giveNextEvent().catch(reportFailure), EVENT_DELAY_MS);
+
+    const isUnread = isPreparedFor && due.event?.index === 0 && !seen.current.has(due);
+    seen.current.add(due);
+    const timer = setTimeout(() => void giveNextEvent().catch(reportFailure), isUnread ? READING_DELAY_MS : EVENT_DELAY_MS);
     return () => clearTimeout(timer);
-  }, [due]);
+  }, [due, isPreparedFor]);
 }
 
 export function TaskEvents({ task }: { readonly task: ActionTask }): React.ReactNode {
