@@ -62,6 +62,13 @@ files:
           metadata:
             labels: {app: uploads}
           spec:
+            affinity:
+              nodeAffinity:
+                preferredDuringSchedulingIgnoredDuringExecution:
+                  - weight: 100
+                    preference:
+                      matchExpressions:
+                        - {key: kubernetes.io/hostname, operator: In, values: [node-2]}
             containers:
               - name: uploads
                 image: nginx:1.27
@@ -196,12 +203,9 @@ stops:
     do:
       - visitors: { service: site, rate: 2 }
       - *powerOn
-      - run: kubectl scale deployment site --replicas=1
-      - run: kubectl cordon node-1
       - apply: uploads.yaml
-      - run: kubectl uncordon node-1
       - *powerOff
-    since: 7
+    since: 4
     play: [nodeStop, nodeLost, evictAndReplace, multiAttach]
     cause: none
     subject: [persistentvolumeclaims/default/data]
