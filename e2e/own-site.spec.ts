@@ -30,7 +30,7 @@ test(
       await expect(page.getByTestId('site-note')).toContainText('This topic needs your site in a Deployment');
       await page.getByTestId('site-show-own').click();
       await expect(page.getByTestId('monaco-editor')).toContainText('kind: Pod');
-      await page.getByRole('tab', { name: 'site.yaml' }).click();
+      await page.getByTestId('file-tab').filter({ hasText: 'site.yaml' }).click();
       await finishFirstTask(page, 'site-service');
       await expect.poll(async () => (await storedSiteOf(page)).choices).toEqual(CHOICES);
     },

@@ -70,7 +70,7 @@ test('a lesson survives a wrong answer and a reload, can solve a task, and resto
   await expect(page.getByTestId('course-next')).toBeVisible();
   await expect(page.getByTestId('course-progress')).toContainText(`Core path: 0 of ${CORE_PATH.length}`);
   await expect(page.getByTestId('core-first-deployment').getByRole('img')).toHaveAccessibleName('Finished');
-  await expect(page.getByTestId('core-will-it-survive')).toHaveText(new RegExp(`^${CORE_PATH.length}`));
+  await expect(page.getByTestId('core-opening-night')).toHaveText(new RegExp(`^${CORE_PATH.length}`));
 
   // A finished lesson opens as its notes.
   await page.getByTestId('core-first-deployment').click();

@@ -174,7 +174,7 @@ function TaskPanel(): React.JSX.Element | null {
     <div className={styles['panel']} data-testid="lesson">
       <LessonHeader lesson={lesson} at={at} reading={reading} onRead={setReading} />
       {at <= 0 && !solved && !lesson.tasks[0]?.title && <LessonAim lesson={lesson} />}
-      {at === 0 && !solved && !hinted && !feedback && !prediction && <SiteNote lesson={lesson} />}
+      {at === 0 && !solved && !hinted && !prediction && <SiteNote lesson={lesson} />}
       {reading !== undefined && (
         <div className={styles['task']} aria-live="polite">
           <EarlierTask lesson={lesson} at={at} reading={reading} onClose={() => setReading(undefined)} />

@@ -1,6 +1,7 @@
 // Tells the student that a lesson has not started from their files as they left them, and offers those files.
 import { useTranslation } from 'react-i18next';
 import type { Lesson } from '#app/lessons/lesson.ts';
+import { useWorld } from '#app/state/store.ts';
 import { showFile } from '#app/ui/actions/files/files.ts';
 import { useSiteEntry } from '#app/ui/actions/site-entry.ts';
 import linkStyles from '../../../kit/ExplainerLink.module.css';
@@ -11,7 +12,9 @@ export function SiteNote({ lesson }: { readonly lesson: Lesson }): React.ReactNo
   const { t } = useTranslation('lessons');
   const language = usePreferences((state) => state.language);
   const entry = useSiteEntry((state) => state.entry);
-  if (entry?.lesson !== lesson || entry.source === 'own') return null;
+  // The task's verdict needs the room.
+  const hasActed = useWorld(({ model }) => model.inputs.slice(lesson.before.length).some(({ input }) => !input.event));
+  if (hasActed || entry?.lesson !== lesson || entry.source === 'own') return null;
 
   const { source, need, replaced } = entry;
   const names = replaced.map(({ name }) => name).join(', ');

@@ -42,7 +42,9 @@ function useShownTool(hasEditor: boolean): Tool | undefined {
 function useEditedAction(actions: readonly TaskAction[], lesson: Lesson): TaskAction | undefined {
   const inputs = useWorld(({ model }) => model.inputs);
   return useFiles(({ files }) => {
-    const sent = [...lesson.files, ...inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []))];
+    // The site is started from its own files, which the lesson may then have edited.
+    const given = inputs.slice(lesson.site ? lesson.before.length : 0);
+    const sent = [...lesson.files, ...given.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : []))];
     const isEdited = ({ name }: { readonly name: string }): boolean =>
       files.some((file) => file.name === name && file.text !== sent.findLast((each) => each.name === name)?.text);
     return actions.find(({ kind, act }) => kind !== 'type' && act && writtenFiles(act, lesson.files).some(isEdited));
