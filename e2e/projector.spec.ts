@@ -69,7 +69,7 @@ async function expectControlsOnDemand(page: Page): Promise<void> {
 test('a clicker steps through scheduling decisions in both directions, and the controls appear on demand', async ({ page }) => {
   test.slow();
   const stops = await clickThrough(page, readExplainer('scheduling'), 'en', '3', async (step) => {
-    await expect(page.getByTestId('decision-node-node-2')).toHaveAttribute('data-verdict', step === 0 ? 'pending' : 'rejected');
+    await expect(page.getByTestId('decision-node-node-3')).toHaveAttribute('data-verdict', step === 0 ? 'pending' : 'rejected');
     // The other two nodes tie, which is one step.
     await expect(page.locator('[data-verdict=chosen]')).toHaveCount(Number(step === 2));
   });

@@ -3,7 +3,7 @@ import type { Language } from '#app/i18n/index.ts';
 import { splitCommand } from '#app/state/command-line.ts';
 import { conditionsOf } from '#app/lessons/goals/goal.ts';
 import { type Act, type ActionTask, type Lesson, type Look, type Task } from '#app/lessons/lesson.ts';
-import { appliedFile, filesAfter, filesBefore } from '#app/lessons/lesson.ts';
+import { appliedFile, filesAfter, filesBefore, writtenFiles } from '#app/lessons/lesson.ts';
 import { offsetOf } from '#app/lessons/main-button/task-actions.ts';
 import { PROMPT, RUNNABLE, WAIT } from '#app/lessons/tools.ts';
 import type { FileText } from '#protocol/index.ts';
@@ -35,9 +35,9 @@ function isCommandOf(act: Act, code: string): boolean {
 
 function actSteps(act: Act, files: readonly FileText[]): readonly Step[] {
   if ('input' in act) return inputSteps(act.input);
-  if ('command' in act) return [typeLine(act.command)];
+  if ('command' in act) return [...(act.appended ? writtenFiles(act, files).map((file) => editFile(file)) : []), typeLine(act.command)];
   const file = appliedFile(act, files);
-  return [...(file && (act.text !== undefined || act.changes) ? [editFile(file)] : []), applyFile(act.apply)];
+  return [...(file && (act.text !== undefined || act.changes || act.edits) ? [editFile(file)] : []), applyFile(act.apply)];
 }
 
 function mergedSteps(text: string, solution: readonly Act[], start: readonly FileText[]): readonly Step[] {

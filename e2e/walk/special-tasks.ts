@@ -25,6 +25,7 @@ export const SPECIAL_TASKS: Readonly<Record<string, Readonly<Record<number, Step
   },
   'behind-a-node': { 5: (task) => everyCode(task).toSpliced(1, 0, typeLine('rm /etc/kubernetes/manifests/hello.yaml')) },
   'build-push-run': { 1: writeFilesFirst, 3: writeFilesFirst },
+  'site-image': { 3: writeFilesFirst },
   'challenge-own-image': { 1: writeFilesFirst },
   'challenge-project': { 1: writeFilesFirst, 4: writeFilesFirst },
   'cluster-logging': {

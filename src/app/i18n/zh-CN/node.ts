@@ -99,7 +99,7 @@ export default {
     hint: '运行一个 Pod，或用 docker build 构建一个镜像。',
     saved: '共用的层节省了 {{size}}。',
     pick: '镜像',
-    visitors: '访客看到的',
+    visitors: '访客',
     builtOn: '在 {{node}} 上构建',
     fromContainer: '来自容器',
     public: '公共镜像',
