@@ -16,6 +16,7 @@ export default {
   fixTitle: 'Puts the corrected command at the prompt, without running it',
   showAll: 'Show all',
   undone: 'undone',
+  byOthers: 'run by somebody else',
   waiting: 'runs when the command above finishes',
   held: 'The cluster is paused. The command continues when you press Play.',
   play: 'Play',

@@ -16,6 +16,7 @@ export default {
   fixTitle: '把改好的命令填到命令行，不会直接执行',
   showAll: '查看全部',
   undone: '已撤销',
+  byOthers: '别人运行的',
   waiting: '等上面的命令结束后运行',
   held: '集群已暂停。继续播放后，命令才会往下执行。',
   play: '播放',

@@ -130,6 +130,9 @@ function fileOpener({ program }: CommandLine, printed = ''): (output: CommandOut
 
 /** Adds a new session command to the log, unless it came from this terminal and is already there. */
 function show(index: number, input: Kubectl, outputs: readonly CommandOutput[]): void {
+  // A task waits between its events with `sleep`, which nobody has typed.
+  if (input.event && input.program === 'sleep') return;
+
   const at = pendingCommands.findIndex(({ written }) => written === formatCommand(input));
   const [own] = at < 0 ? [] : pendingCommands.splice(at, 1);
   if (own) {
@@ -142,6 +145,7 @@ function show(index: number, input: Kubectl, outputs: readonly CommandOutput[]):
     'running',
     outputs.filter(({ inputIndex }) => inputIndex === index),
   );
+  if (input.event) changeEntry(entry, { isEvent: true });
   if (!input.looks) entryOf.set(index, entry);
   shownBy.set(index, entry);
   const reads = inputModeOf(input);

@@ -20,6 +20,8 @@ export interface Entry {
   readonly state: 'waiting' | 'running' | 'ended';
   /** The command changed the cluster, and the change was undone. */
   readonly undone: boolean;
+  /** The command is an event of a lesson's task, and not the user's. */
+  readonly isEvent?: boolean;
   /** Only background jobs are left of the line. */
   readonly isDetached?: boolean;
   /** While the line runs, its output is in a pane beside the picture. Undefined until that is decided. */

@@ -267,6 +267,13 @@ it('shows commands submitted by buttons, and strikes out undone ones', async () 
   expect(entries()).toMatchObject([{ undone: true }]);
 }, 60_000);
 
+it('marks the commands of a task’s events, and leaves out their waits', async () => {
+  await world.input({ type: 'kubectl', program: 'sleep', args: ['1'], files: [], event: { task: 0, index: 0 } });
+  await world.input({ type: 'kubectl', args: ['create', 'namespace', 'shop'], files: [], event: { task: 0, index: 1 } });
+  await untilEnded(1);
+  expect(entries()).toMatchObject([{ typed: 'kubectl create namespace shop', isEvent: true }]);
+}, 60_000);
+
 it('does not call a command undone because another cluster was opened', async () => {
   const empty = await world.save();
   await type('kubectl create configmap first');

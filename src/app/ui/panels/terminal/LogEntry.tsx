@@ -249,6 +249,7 @@ export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entr
         <code>
           <Unbroken text={typed} />
         </code>
+        {entry.isEvent && <span className={styles['mark']}>{t('byOthers')}</span>}
         {undone && <span className={styles['mark']}>{t('undone')}</span>}
         {state === 'waiting' && <span className={styles['mark']}>{t('waiting')}</span>}
         {hasPane && <span className={styles['mark']}>{t('pane.mark')}</span>}
