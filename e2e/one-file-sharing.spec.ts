@@ -85,7 +85,7 @@ test('the file shows the stills of the course, and prints a worksheet with its p
   await page.getByTestId('presenter').click();
   await page.getByTestId('lecture-tick-pod').check();
   await page.getByTestId('lecture-print-own').click();
-  const [paper] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('lecture-worksheet').click()]);
+  const [paper] = await Promise.all([page.waitForEvent('popup'), page.getByTestId('lecture-plan').click()]);
   await expect.poll(() => paper.locator('img').evaluateAll(areLoaded)).toBe(true);
   await expect(paper.getByTestId('qr-code')).toHaveCount(0);
 });

@@ -198,6 +198,12 @@ stops:
     view: { name: scheduling, select: pods/default/search }
     lines: |
       preferredDuringSchedulingIgnoredDuringExecution:
+      - weight: 100
+        preference:
+          matchExpressions:
+          - key: disk
+            operator: In
+            values: [nvme]
     subject: [podToPlace]
     says:
       en: 'It is only a wish: no node has the label, and search is placed anyway.'
@@ -210,6 +216,11 @@ stops:
           - apply: required.yaml
         lines: |
           requiredDuringSchedulingIgnoredDuringExecution:
+            nodeSelectorTerms:
+            - matchExpressions:
+              - key: disk
+                operator: In
+                values: [nvme]
         subject: [podToPlace]
         says:
           en: Every node is ruled out, and the pod stays Pending.
@@ -225,7 +236,12 @@ stops:
     do:
       - apply: api.yaml
     view: { name: scheduling, select: pods/default/api }
-    lines: 'podAffinity:'
+    lines: |
+      # affinity.podAffinity
+      requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels: {app: db}
     subject: [podToPlace]
     says:
       en: Only node-2 has a pod labelled app=db, so api joins it.
@@ -280,7 +296,9 @@ stops:
     since: 2
     play: [ schedule, bind ]
     view: { name: scheduling }
-    lines: 'podAntiAffinity:'
+    lines: |
+      # affinity.podAntiAffinity
+      $KNOB(rule.lines)
     subject: [podToPlace]
     says:
       en: Each node takes one copy. The fourth stays Pending, although there is room.

@@ -212,7 +212,9 @@ stops:
     play: [probeFails, notReady]
     view: &cluster { name: cluster }
     subject: [pods/default/readiness]
-    lines: 'readinessProbe:'
+    lines: |
+      readinessProbe:
+        httpGet: {path: /index.html, port: 80}
     says:
       en: The pod runs on, but the Service sends it no more visits.
       zh-CN: Pod 仍在运行，但不再就绪，Service 不再把请求发给它。
@@ -242,7 +244,9 @@ stops:
     play: [stream, container_fileRemoved]
     view: *cluster
     subject: [pods/default/liveness]
-    lines: 'livenessProbe:'
+    lines: |
+      livenessProbe:
+        httpGet: {path: /index.html, port: 80}
     cause: { kind: restart, of: liveness }
     says:
       en: The kubelet restarts the container, and a fresh start brings the page back.

@@ -65,8 +65,10 @@ stops:
       - { apply: site.yaml, replace: [{ from: 'replicas: 3', to: 'replicas: 4' }] }
     view: { name: scheduling }
     lines: |
-      - maxSkew: 1
-        topologyKey: topology.kubernetes.io/zone
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: topology.kubernetes.io/zone
+          whenUnsatisfiable: DoNotSchedule
     subject: [podToPlace]
     says:
       en: zone-b is already one ahead, so the copy goes to zone-a. Each has two.

@@ -188,6 +188,8 @@ stops:
       - apply: train.yaml
     view: { name: scheduling, select: pods/default/train }
     lines: |
+      tolerations:
+        - {key: team, value: data}
       nodeSelector: {team: data}
     subject: [nodes//node-2]
     says:

@@ -1,16 +1,19 @@
 // Cuts an explainer down to the demo that a ready lecture shows of it.
-import { type Explainer, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
+import { type Explainer, type Poll, type Stop, paragraphsOf } from '#app/explainers/explainer.ts';
 import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import { type ChapterScene, type UserInput, isQuiet } from '#protocol/index.ts';
 import { READY_LECTURES, type ReadyLectureId } from '../lecture.ts';
-import { type ClassSeat, SELECTIONS, type Selection } from './steps.ts';
+import { type ClassSeat, SELECTIONS, type Selection, type StepChange } from './steps.ts';
 import { partTexts } from './text.ts';
 
 const TAKE_SEAT: UserInput = { type: 'seat', action: { type: 'take', parts: ['controller'] } };
 const LEAVE_SEAT: UserInput = { type: 'seat', action: { type: 'leave' } };
 
 const PLAIN_CLUSTER: ChapterScene = { view: 'cluster', without: ['lanes'], cause: { kind: 'none' }, plays: [] };
+
+/** A longer excerpt of a file would take the picture's room, and could not be read from the back. */
+const QUOTED_LINES_MAX = 2;
 
 /** A caption is shown only where its step has a goal. */
 const HAS_NODES: Goal = { objects: { kind: 'nodes', count: { min: 1 } } };
@@ -28,15 +31,29 @@ function withSeat({ text, note, branches: [branch] }: Stop, { name, says, return
   ];
 }
 
-function asChosen(stop: Stop, step: number, { unasked = [], seat, scenes }: Selection): readonly Stop[] {
+function withChange(scene: ChapterScene, change: ChapterScene = {}): ChapterScene {
+  const without = [...(scene.without ?? []), ...(change.without ?? [])];
+  const layers = (change.layers ?? scene.layers)?.filter((layer) => !without.includes(layer));
+  return { ...scene, ...change, layers, without };
+}
+
+function sceneOf(own: ChapterScene, step: number | 'opening', { scene, changes }: Selection): ChapterScene {
+  return withChange(own.view === 'cluster' ? withChange(own, scene) : own, changes?.[step]?.scene);
+}
+
+function pollOf({ poll: own }: Stop, { poll = own, question }: StepChange): Poll | undefined {
+  return poll === 'none' || poll === undefined ? undefined : { ...poll, question: question ?? poll.question };
+}
+
+function asChosen(stop: Stop, step: number, selection: Selection): readonly Stop[] {
+  const change = selection.changes?.[step] ?? {};
   const [branch, ...choices] = stop.branches;
-  const chosen: Stop = {
-    ...stop,
-    isDeeper: false,
-    poll: unasked.includes(step) ? undefined : stop.poll,
-    branches: [{ ...branch, scene: { ...branch.scene, ...scenes?.[step] } }, ...choices],
-  };
-  return seat?.step === step ? withSeat(chosen, seat) : [chosen];
+  const { says = branch.says, goal = branch.goal, subject = branch.subject, seat } = change;
+  const lines = (branch.lines?.split('\n').length ?? 0) <= QUOTED_LINES_MAX ? branch.lines : undefined;
+
+  const changed = { ...branch, says, goal, subject, lines, scene: sceneOf(branch.scene, step, selection) };
+  const chosen: Stop = { ...stop, isDeeper: false, poll: pollOf(stop, change), branches: [changed, ...choices] };
+  return seat ? withSeat(chosen, seat) : [chosen];
 }
 
 /**
@@ -76,6 +93,6 @@ export function lectureDemo(id: ReadyLectureId, index: number, explainer: Explai
   const selection = selections[explainer.id];
   if (!selection || READY_LECTURES[id][index] !== explainer.id) throw new Error(`${explainer.id} is not part ${index + 1} of ${id}`);
 
-  const opening = openingStop(id, index, { ...PLAIN_CLUSTER, ...selection.scenes?.opening });
+  const opening = openingStop(id, index, sceneOf(PLAIN_CLUSTER, 'opening', selection));
   return { ...explainer, stops: [...(opening ? [opening] : []), ...chosenStops(explainer, selection)] };
 }

@@ -293,7 +293,7 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const hasVersion = (pod: PodSummary): boolean => layers.has('versions') && (isOnAllPods || wasUpdated(pod, model.objects));
   const tiles = podTiles(model, answer, pods, hasVersion);
   const looksInside = layers.has('inside') || layers.has('processes') || layers.has('process-ids');
-  const opensForSettings = choices.settings === true;
+  const opensForSettings = choices.settings === true && choices.inside !== false;
   const opened = looksInside
     ? podToOpen(tiles, answer, selected)
     : opensForSettings
@@ -316,6 +316,8 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
   const entrances = chooseEntrances(answer, options);
   const doors = doorsOf({ ...answer, ...entrances }, layers.has('addresses'));
   const { disks, request, traffic, unknownNodes } = answer;
+  // A slide without the control plane keeps only its narrow post, through which the messages still travel.
+  const wantsPost = backRowPx !== undefined && choices['control-plane'] === false;
   return {
     ...entrances,
     layers,
@@ -330,12 +332,12 @@ export function clusterScene(model: Model, answer: ClusterAnswer, options: Scene
     doors,
     shelf,
     kept,
-    mayBePost,
+    mayBePost: mayBePost || wantsPost,
     backRowPx,
     nowUs: model.nowUs,
     controlPlane: controlPlaneOf(model.facts),
     hidesKubernetes: choices['control-plane'] === false && answer.containers.length > 0 && tiles.length + answer.workloads.length === 0,
-    workloads: drawnWorkloads(answer.workloads, tiles, model, choices.versions === true),
+    workloads: drawnWorkloads(wantsPost ? [] : answer.workloads, tiles, model, choices.versions === true),
     cause: showsCauses ? answer.cause : undefined,
     waiting: stackTiles(unplaced, options.room.width < NARROW_BELOW_PX ? 2 : TILES_MAX.waiting, ''),
     slots: slotsOf(machines, bands, options.slots),

@@ -100,6 +100,7 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   const { t } = useTranslation('demos');
   const command = useChapterCommand();
   const title = useDemo(({ demo }) => demo.title);
+  const isReadyLecture = useLecture(({ lecture }) => lecture?.readyId !== undefined);
   const isOwnDemo = useDemo(({ demo }) => demo.readyId === undefined);
   const presenter = usePreferences((state) => state.presenter);
   const isAnswered = useIsAnswered(cursor);
@@ -118,8 +119,8 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   // The chapter's name could give the answer away. In presenter mode, a teacher's own name comes with the answer.
   const showsName = isQuestionTitle ? isOwnDemo && isAnswered && mark.name !== undefined : cursor.phase !== 'question';
   const isAboveOutput = mark.output && chapter.lastJoinedIndex === undefined && (mark.offset || (presenter && isAnswered));
-  // The command could be the answer to an open question.
-  const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput;
+  // The command could be the answer to an open question. A ready lecture's question has said what it does.
+  const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput && !(isQuestionTitle && isReadyLecture);
   return (
     <>
       <ChapterCount chapter={mark.deeper ? `${number}+` : number} count={count} />
