@@ -66,7 +66,7 @@ test(
       await clearStorage(page);
       await page.goto(link);
       await expect(page.getByTestId('visitor-window')).toHaveAttribute('title', /31234\n.*茶/);
-      await expect(page.getByTestId('monaco-editor')).toContainText('kind: Deployment');
+      await expect(page.getByTestId('monaco-editor')).toContainText('ECHO_TEXT');
       expect(await storedSiteOf(page)).toEqual({ left: {} });
 
       await page.getByTestId('lessons').click();

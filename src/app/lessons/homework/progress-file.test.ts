@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { configOf } from '#app/state/config.ts';
 import { type ProgressFile, formatProgress, parseProgress } from './progress-file.ts';
@@ -24,4 +25,15 @@ test('refuses an invalid list of explainers', () => {
 test('says why a file is refused', () => {
   const files = ['[]', text.slice(0, 60), text.replace('first-pod', 'two ids'), text.replace('"version":4', '"version":5')];
   expect(files.map(parseProgress)).toEqual(['notProgress', 'damaged', 'damaged', 'newer']);
+});
+
+test('a progress file has the student’s site, and the start of each attempt', () => {
+  const choices = { words: `Ada's "茶": <b>$5 🍵`, nodePort: 31_234 };
+  const file = parseProgress(readFileSync(new URL('fixtures/site.progress.json', import.meta.url), 'utf8'));
+  if (typeof file === 'string') throw new Error(file);
+
+  expect(file.site?.choices).toEqual(choices);
+  expect(file.site?.left['site-service']?.files[0]?.text).toContain('nodePort: 31234');
+  expect(file.started.at(-1)?.progress.site).toMatchObject(choices);
+  expect(parseProgress(formatProgress(file))).toEqual(file);
 });
