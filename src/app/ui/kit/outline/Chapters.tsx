@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import { type Outline, type OutlineChapter, lessonsIn } from '#app/explainers/outline.ts';
-import { useOutlineSetting } from './context.ts';
+import { onCorePath, useOutlineSetting } from './context.ts';
 import { DeeperLessons, LessonRows } from './LessonRows.tsx';
 import { type CardLook, TopicCard } from './TopicCard.tsx';
 
@@ -9,9 +9,10 @@ const DESCRIBED_MAX = 3;
 
 export const chapterId = (index: number): string => `chapter-${index + 1}`;
 
-function Tally({ chapter }: { readonly chapter: OutlineChapter }): React.ReactNode {
+function Tally({ chapter, look }: { readonly chapter: OutlineChapter; readonly look: CardLook }): React.ReactNode {
   const { t } = useTranslation('learn');
-  const { progress } = useOutlineSetting();
+  const { progress: own } = useOutlineSetting();
+  const progress = look === 'core' ? onCorePath(own) : own;
   const lessons = lessonsIn([chapter]);
   if (!progress || !lessons.some(({ id }) => progress.standings.has(id))) return null;
 
@@ -29,7 +30,7 @@ export function Chapters({ outline, look }: { readonly outline: Outline; readonl
         <section key={chapter.title.en} id={look === 'all' ? chapterId(index) : undefined} className="outline-chapter">
           <div className="outline-chapter-head">
             <h3>{chapter.title[language]}</h3>
-            <Tally chapter={chapter} />
+            <Tally chapter={chapter} look={look} />
           </div>
           <ul>
             {chapter.topics.map((topic) => (
