@@ -21,7 +21,7 @@ site:
         ports:
           - port: 80
             targetPort: TODO
-            nodePort: TODO
+            nodePort: {{port}}
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [labels, addresses] }
 quiet: true
@@ -33,23 +33,23 @@ setup:
 tasks:
   - title: { en: Nobody can find your site, zh-CN: 谁也找不到你的网站 }
     ask:
-      en: '`site.yaml` now ends with a **NodePort** Service, which opens a port on every node. Replace each `TODO`. For `nodePort`, pick your own number from 30000 to 32767.'
-      zh-CN: '`site.yaml` 末尾多了一个 **NodePort** 类型的 Service，它会在每个节点上开一个端口。把每个 `TODO` 换掉，`nodePort` 可以在 30000 到 32767 之间自己挑。'
+      en: '`site.yaml` now ends with a **NodePort** Service, which opens a port on every node. Replace each `TODO`, apply it, and visit node-1: `open http://172.18.0.2:{{port}}`'
+      zh-CN: '`site.yaml` 末尾多了一个 **NodePort** 类型的 Service，它会在每个节点上开一个端口。把每个 `TODO` 换掉，应用之后访问 node-1：`open http://172.18.0.2:{{port}}`'
     wanted:
-      en: Your words are in the browser, at a node’s address.
-      zh-CN: 在浏览器里通过节点的地址看到你写的话。
+      en: Your words are in the browser, without a tunnel.
+      zh-CN: 不用隧道，浏览器里也能看到你写的话。
     hints:
       - when: { not: &leads { connects: { from: run=visitor, to: site, port: 80, reaches: app=site } } }
         text:
           en: 'Your pods have the label `app: site`, and listen on port 5678.'
           zh-CN: '你的 Pod 带有标签 `app: site`，监听的是 5678 端口。'
       - text:
-          en: In the browser, enter a node’s address, a colon and your `nodePort`, as in `172.18.0.2:30080`.
-          zh-CN: 在浏览器里输入节点的地址、英文冒号和你的 `nodePort`，例如 `172.18.0.2:30080`。
+          en: After you have applied the file, click the address in the task.
+          zh-CN: 应用文件之后，点击任务里的地址。
     steps:
       - text: { en: The Service reaches your pods, zh-CN: Service 通向你的 Pod }
         entries: [1, 2]
-      - text: { en: Visit 172.18.0.2 at your port, zh-CN: 访问 172.18.0.2 上你挑的端口 }
+      - text: { en: Visit it, zh-CN: 访问网站 }
         entries: [3]
     goal:
       - objects: { kind: service, name: site, where: { spec.type: NodePort, spec.selector.app: site } }
@@ -57,19 +57,19 @@ tasks:
       - visited: { url: ':3\d{4}', page: { matches: '\S' } }
     solution:
       - apply: site.yaml
-        set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 5678, 'spec.ports[0].nodePort': '{{port}}' } }
+        set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 5678 } }
       - &visit { visit: 'http://172.18.0.2:{{port}}/' }
     nearMisses:
       - actions:
           - apply: site.yaml
-            set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 80, 'spec.ports[0].nodePort': '{{port}}' } }
+            set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 80 } }
           - *visit
       - actions:
           apply: site.yaml
-          set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 5678, 'spec.ports[0].nodePort': 8080 } }
+          set: { Service/site: { spec.selector.app: web, 'spec.ports[0].targetPort': 5678 } }
     learned:
-      en: No tunnel this time. Whoever can reach a node can now visit you.
-      zh-CN: 这次没有用隧道。只要连得上节点，谁都能来访问了。
+      en: Whoever can reach a node can now visit you.
+      zh-CN: 现在只要连得上节点，谁都能来访问了。
 
   - title: { en: Yesterday’s address is dead, zh-CN: 昨天的地址失效了 }
     ask:
@@ -101,8 +101,8 @@ tasks:
 
   - title: { en: Your first visitors, zh-CN: 第一批访客 }
     ask:
-      en: Word has got round. Tell them something new, such as that you are open.
-      zh-CN: 消息传开了。对他们说点新的吧，比如你已经开张了。
+      en: Word has got round. Tell them something new, such as that you are open. You may also pick your own `nodePort`, up to 32767.
+      zh-CN: 消息传开了。对他们说点新的吧，比如你已经开张了。`nodePort` 也可以换成你喜欢的数字，最大是 32767。
     view: cluster
     events:
       - visitors: { service: site, rate: 5 }
@@ -143,11 +143,16 @@ tasks:
       - *changed
       - traffic: { service: site, page: { matches: '\S' } }
     solution: *change
+    alternatives:
+      - apply: site.yaml
+        set:
+          Deployment/site: { 'spec.template.spec.containers[0].env[name=ECHO_TEXT].value': Open all night }
+          Service/site: { 'spec.ports[0].nodePort': 32123 }
     nearMisses:
       - actions: { apply: site.yaml }
     learned:
-      en: Every pod is new, and your visitors still use the same address.
-      zh-CN: Pod 全换成了新的，访客用的却还是原来的地址。
+      en: The Service found the new pods by their label. A few visits failed on the way, which a later topic mends.
+      zh-CN: Service 按标签找到了新的 Pod。中途有几次访问失败，后面的主题会解决它。
 
 debrief:
   en: Pods come and go. A Service finds them by their label, and its address stays.

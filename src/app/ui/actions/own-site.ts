@@ -48,7 +48,10 @@ function hasSucceeded(inputIndex: number): boolean {
 const keepSiteQuietly = (): void => void keepSite().catch(() => undefined);
 
 useWorld.subscribe(({ playing, model }, before) => {
-  const hasStopped = !playing && (before.playing || model.outputs !== before.model.outputs || model.inputs !== before.model.inputs);
+  // A new input has changed nothing yet, and its answer must not wait for the download that reading the site needs.
+  const isUndone = model.inputs.length < before.model.inputs.length;
+  const isAnswered = model.outputs !== before.model.outputs && model.inputs.length === before.model.inputs.length;
+  const hasStopped = !playing && (before.playing || isAnswered || isUndone);
   if (hasStopped) keepSiteQuietly();
 });
 
