@@ -25,8 +25,8 @@ tasks:
           - text: { en: Some of their visits fail, zh-CN: 有一部分访问失败 }
             right: true
             because:
-              en: Without a probe, a pod counts as ready before it can answer.
-              zh-CN: 没有探针，Pod 还不能应答，就已经被当作就绪了。
+              en: In the first try, pods counted as ready before they could answer.
+              zh-CN: 第一次彩排时，Pod 还不能应答，就已经被当作就绪了。
           - text: { en: 'Nothing, as old pods wait', zh-CN: 没有感觉，旧 Pod 会等 }
             because:
               en: They wait until a new pod counts as ready, and nothing tests that yet.
@@ -56,6 +56,10 @@ tasks:
         text:
           en: The pause protects a pod’s end. Without the probe, new pods get visits too early.
           zh-CN: 等待保护的是 Pod 停止的那一刻。没有探针，新 Pod 还是会过早收到访问。
+      - when: [*probe, *pause]
+        text:
+          en: The pods that have just stopped had no pause yet. The new ones have, so press **Try again**.
+          zh-CN: 刚才停掉的那些 Pod 还没有等待的设置。新的已经有了，点击**再试一次**吧。
       - text:
           en: In `site.yaml`, put both lines below `image`, lined up with it. Apply, and press **Try again**.
           zh-CN: 在 `site.yaml` 里，把这两行写在 `image` 下面，与它对齐。应用之后，点击**再试一次**。

@@ -146,7 +146,8 @@ export function FeedbackText({ task, isLost }: { readonly task: ActionTask; read
   const { t } = useTranslation('lessons');
   const feedback = useLesson((state) => state.feedback);
   const isJudging = useLesson((state) => state.isJudging);
-  if (!feedback || feedback.state === 'untouched') return isJudging && <JudgingNote />;
+  const isAfterEvent = useWorld(({ model }) => model.inputs.at(-1)?.input.event !== undefined);
+  if (!feedback || feedback.state === 'untouched') return isJudging && !isAfterEvent && <JudgingNote />;
   if (feedback.state === 'waiting')
     return (
       <p className={styles['hints']} data-testid="lesson-on-the-way">
