@@ -122,7 +122,7 @@ export class Student {
 
       await moved(this.page, () => panel.locator(`[data-move=${move.type === 'bind' ? move.node : move.type}]`).click());
     }
-    await this.page.locator('[data-testid=seat-panel][data-over=true]').getByTestId('seat-leave').click();
+    await this.press('lesson-seat-leave');
   }
 
   private async give(input: UserInput, task: Task): Promise<void> {

@@ -9,11 +9,13 @@ import { openWorld, setSpeed } from './world.ts';
 const CHOICES = { words: `Ada's "茶": <b>$5`, nodePort: 31_234 };
 
 async function expectStanding(page: Page, count: number) {
-  for (const testId of ['lesson-debrief', 'lesson-again']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
+  for (const testId of ['lesson-debrief', 'lesson-end-more']) await expect(page.getByTestId(testId)).toBeInViewport({ ratio: 1 });
 
   await expect(page.getByTestId('lesson-ability')).toContainText('You can now:');
   await expect(page.getByTestId('lesson-core-place')).toContainText(`lesson ${count} of ${CORE_PATH.length}, with ${count} finished`);
   await expect(page.getByTestId('lesson-due')).toContainText('Due for review: 1 from “A first pod”');
+  await page.getByTestId('lesson-end-more').click();
+  await expect(page.getByTestId('lesson-again')).toBeVisible();
   await expectAccessible(page, '[data-testid=lesson]');
 
   await page.getByTestId('lesson-review').click();

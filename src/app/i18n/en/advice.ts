@@ -164,6 +164,8 @@ export default {
     joinedSeparator: 'A space is missing between “--” and {{found}}. Without it, kubectl reads --{{found}} as one of its own options.',
     noSeparator: '“--” is missing before {{found}}. Without it, kubectl reads the container’s command as its own arguments.',
     immutableInTask: 'Kubernetes does not let {{field}} change once the object exists. Delete the object, and apply the file again.',
+    overwrittenLine: 'Line {{line}} used to be “{{key}}”, and the lines below it belong to that.',
+    deletedLine: 'The line “{{key}}” is gone from above line {{line}}, and the lines below it belong to that.',
     podImmutableInTask:
       'Most fields of an existing pod cannot be changed. To replace the pod, delete it and apply the file again. A second pod needs another name.',
     unquotedSelector: 'The shell reads the spaces and brackets itself. Put the selector in quotes: "{{found}}"',

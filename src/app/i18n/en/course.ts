@@ -18,6 +18,7 @@ export default {
   end: {
     review: 'Review',
     notes: 'Your notes',
+    more: 'Your notes, and other ways on',
     reopened: 'Your notes on this finished lesson',
     ability: 'You can now: ',
     helped: 'You saw a solution on the way, which is a fine way to learn. Do the lesson again on your own to make it yours.',

@@ -34,7 +34,7 @@ export default {
   },
   knowDocker: 'I know Docker: skip containers and images',
   canNow: 'You can now:',
-  canAnswer: 'Predict what happens in a case that you had not seen, and say why.',
+  canAnswer: 'Answer “{{question}}” for a new case.',
   next: 'Next:',
   coreDone: 'That completes the core path. The other topics go deeper.',
   opening: 'Opening…',

@@ -153,6 +153,8 @@ export default {
     joinedSeparator: '“--”和 {{found}} 之间少了一个空格，所以 kubectl 把 --{{found}} 当成了自己的选项。',
     noSeparator: '{{found}} 前面少了“--”。要在容器里运行的命令必须写在“--”后面，否则 kubectl 会把它当成自己的参数。',
     immutableInTask: '对象创建之后，Kubernetes 不允许再修改 {{field}}。请先删除对象，再重新应用文件。',
+    overwrittenLine: '第 {{line}} 行原来是“{{key}}”，它下面的几行都属于它。',
+    deletedLine: '第 {{line}} 行上面原来有一行“{{key}}”，它下面的几行都属于它。',
     podImmutableInTask: '已有 Pod 的大多数字段不能修改。要替换它，请先删除，再重新应用文件；要再建一个 Pod，请换一个名字。',
     unquotedSelector: '空格和括号会先被 shell 处理掉。请给整个选择算符加上引号："{{found}}"',
     noFileFlag: '{{found}} 前面少了“-f”。有了它，kubectl 才知道后面跟的是文件。',

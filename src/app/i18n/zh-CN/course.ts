@@ -17,6 +17,7 @@ export default {
   end: {
     review: '复习',
     notes: '你的笔记',
+    more: '你的笔记和其他选择',
     reopened: '你已学完这一课，下面是你的笔记。',
     ability: '你现在能够：',
     helped: '这一课你看过答案，这也是学习的好办法。再独立做一遍，就真正掌握了。',

@@ -34,7 +34,7 @@ export default {
   },
   knowDocker: '我会 Docker：跳过容器和镜像',
   canNow: '现在你能：',
-  canAnswer: '预测一个没见过的情形会怎样，并说出理由。',
+  canAnswer: '换一个情形，也能回答“{{question}}”',
   next: '接下来：',
   coreDone: '核心路线已经全部完成，其余都是进阶主题。',
   opening: '正在打开…',

@@ -12,7 +12,7 @@ export default {
   known: '你知道的',
   wants: '{{name}} 期望 {{wanted}} 个',
   knownPods: '你知道有 {{known}} 个',
-  noItems: { controller: '没有 ReplicaSet 需要 Pod。', scheduler: '没有 Pod 在等待节点。', kubelet: '没有 Pod 绑定到你的节点。' },
+  noItems: { controller: '没有 ReplicaSet 需要 Pod。', scheduler: '没有 Pod 在等待节点。', kubelet: '没有新的 Pod 绑定到你的节点。' },
   others: '也归你管',
   requests: '请求 {{amounts}}',
   noRequests: '没有请求 CPU 和内存',
@@ -29,6 +29,7 @@ export default {
     report: { yes: 'API 服务器已经知道', no: '还没告诉 API 服务器' },
   },
   watch: '你的监视',
+  event: { ADDED: '新增', MODIFIED: '有变', DELETED: '删除' },
   noNews: '还没有消息。',
   behind: '请求已发出。等待之后才会知道结果。',
   line: {
@@ -64,6 +65,7 @@ export default {
     start: '启动容器',
     report: '报告状态',
   },
+  mountHint: '即使文件里没写，每个 Pod 也有一个卷，里面是访问 API 服务器的凭证。',
   sandboxHint: '沙箱是 Pod 的外壳，带有它的网络。容器在里面运行。',
   voteHint: '按字母键。用翻页笔时，后退键选择，前进键执行。',
   did: {
@@ -82,7 +84,7 @@ export default {
   verdict: {
     same: '真正的{{part}}也会这样做。',
     otherPod: '确实要删一个。真正的{{part}}会{{real}}。',
-    answered: '你的监视已经跟上了你的写入。',
+    answered: '你发出的请求都有回音了。',
     nothingToDo: '真正的{{part}}也会等待。',
     bestNode: '真正的{{part}}不会给别的节点更高的分。',
     lowerScore: '这样可以，但 {{best}} 的得分高 {{behind}} 分，主要差在“{{score}}”（{{plugin}}）。',

@@ -9,8 +9,9 @@ import type { ObservedInput, UserInput } from '#protocol/index.ts';
 import { type GoalCheck, checkGoal, checkGoals, holdsFor } from '../goals/check.ts';
 import { type Goal, conditionsOf } from '../goals/goal.ts';
 import type { Observation } from '../goals/observation.ts';
-import { inputOf } from '../lesson.ts';
+import { type Lesson, inputOf } from '../lesson.ts';
 import { appliedBy, solutionInputs, typedLine } from './actions.ts';
+import { findLostLine } from './lost-line.ts';
 import { isSetByCluster, plainObservation } from './plain.ts';
 import type { Cause, LocalLine, OpenTask } from './verdict.ts';
 
@@ -19,6 +20,18 @@ function runOf(failed: ObservedInput | LocalLine): FailedRun {
 
   const { input, output: { stderr = '', problems = [] } = {} } = failed;
   return { typed: typedLine(input), stderr, problems, files: input.type === 'kubectl' ? input.files : [] };
+}
+
+/** Points at a line of the lesson's file that the student has lost, in place of the sound line below it at which the parser has failed. */
+function withLostLine(refusal: Refusal, { files }: FailedRun, lesson: Lesson): Refusal | undefined {
+  const { place } = refusal;
+  const [file, original] = [files, lesson.files].map((each) => each.find(({ name }) => name === place?.file));
+  const lost = place && file && original && findLostLine(file.text, original.text, place.line);
+  if (!lost) return undefined;
+
+  const { key, line, isOverwritten, repaired } = lost;
+  const sentence = adviceText(isOverwritten ? 'command.overwrittenLine' : 'command.deletedLine', { key, line });
+  return { ...refusal, sentence, place: { file: file.name, line }, fix: { kind: 'file', name: file.name, text: repaired, line } };
 }
 
 export async function refusalOf(
@@ -32,6 +45,9 @@ export async function refusalOf(
     runReadOnly: (line) => cluster.query({ ...line, type: 'tryOut' }),
     files: { all: () => files },
   });
+
+  const withLine = withLostLine(refusal, run, lesson);
+  if (withLine) return withLine;
 
   if (run.files.length > 0 && findError(run.stderr, ['podImmutable']))
     return { ...refusal, sentence: adviceText('command.podImmutableInTask') };

@@ -8,6 +8,7 @@ import { lazyComponent } from '../kit/lazy.tsx';
 import { isInTest, isOnPath, useIsHidden, useLesson } from '#app/lessons/state.ts';
 import { useHasDemo } from '#app/state/demo.ts';
 import { useHasSheet, useSheet } from '#app/state/sheet.ts';
+import { isInSeat } from '#app/state/seat.ts';
 import { useWorld } from '#app/state/store.ts';
 import { useCurrentView } from '#app/state/views.ts';
 import { useViewRules } from '../actions/useViewRules.ts';
@@ -153,10 +154,12 @@ function OpenProblems({ isShort }: { readonly isShort: boolean }): React.JSX.Ele
   const isAsking = useViewRules((rules) => rules.isAsking);
   const hasFindings = useFindings(({ findings }) => findings.length > 0);
   const hasFailed = useWorld(({ model }) => Boolean(model.outputs.at(-1)?.exitCode));
+  // A pod that waits for the user's move is no problem, and the seat comments on a wrong move.
+  const isSeated = useWorld(({ model }) => isInSeat(model));
   return (
     <>
       {(hasFindings || hasFailed) && <VerdictUpdates />}
-      {hasFindings && !isTest && !isAsking && <ProblemCount isShort={isShort} />}
+      {hasFindings && !isTest && !isAsking && !isSeated && <ProblemCount isShort={isShort} />}
     </>
   );
 }

@@ -55,12 +55,13 @@ export function TopicEnd({ topic, ability }: TopicEndProps): React.JSX.Element {
   const step = findStep('check', topic) as PathStep;
   const next = nextStep(step, progress);
   const nextTitle = outline && next && titleOfStep(outline, next)?.[language];
+  const question = outline && titleOfStep(outline, step)?.[language];
 
   const isCore = CORE_STEPS.includes(step);
   const isSolved = storedIds('solved').has(topic);
   const isReasoned = storedIds('reasoned').has(topic);
   // A guess is right too often to be claimed before the task has been done.
-  const shown = isSolved ? [ability, isReasoned && t('canAnswer')] : [];
+  const shown = isSolved ? [ability, isReasoned && question && t('canAnswer', { question })] : [];
   const open = isCore ? [!isReasoned && t('check.openCase'), !isSolved && t('check.openTask')] : [];
 
   return (

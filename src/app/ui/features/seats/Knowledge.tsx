@@ -13,7 +13,8 @@ import styles from './Seat.module.css';
 
 export const DRAG_TYPE = 'application/x-wheelhouse-pod';
 const PLACES_MAX = 12;
-const STEPS = ['mount', 'sandbox', 'pull', 'start', 'report'] as const;
+/** In the order of the buttons, and not in the one in which they work, which is the user's to find. */
+const STEPS = ['sandbox', 'mount', 'start', 'pull', 'report'] as const;
 
 const nameIn = (key: string): string => key.slice(key.indexOf('/') + 1);
 
@@ -93,17 +94,21 @@ function labelOf(item: SeatKnowledge['items'][number]): string {
 
 interface KnowledgeProps {
   readonly knowledge: SeatKnowledge;
+  /** The seat has had no work yet. */
+  readonly isWaiting: boolean;
   /** Makes another item the one that the moves are about. */
   readonly onChoose: (key: string) => void;
 }
 
-export function Knowledge({ knowledge, onChoose }: KnowledgeProps): React.JSX.Element {
+export function Knowledge({ knowledge, isWaiting, onChoose }: KnowledgeProps): React.JSX.Element {
   const { t } = useTranslation('seats');
-  const others = knowledge.items.slice(1);
+  // A pod that already runs would be taken for the one that the kubelet is to start.
+  const showsItems = !isWaiting || knowledge.part !== 'kubelet';
+  const others = showsItems ? knowledge.items.slice(1) : [];
   return (
     <div className={styles['section']}>
       <h3>{t('known')}</h3>
-      {firstItem(knowledge) ?? <p className={styles['item']}>{t(`noItems.${knowledge.part}`)}</p>}
+      {(showsItems && firstItem(knowledge)) || <p className={styles['item']}>{t(`noItems.${knowledge.part}`)}</p>}
       {others.length > 0 && (
         <div className={styles['others']} role="group" aria-label={t('others')}>
           {others.map((item) => (
@@ -126,7 +131,7 @@ export function Watch({ seat: { watch, isWatchBehind } }: { readonly seat: SeatS
         {isWatchBehind && <li data-behind>{t('behind')}</li>}
         {watch.map(({ event, kind, name, news, value = '' }, index) => (
           <li key={index}>
-            <code>{event}</code>
+            <code title={event}>{t(`event.${event}`)}</code>
             {t(`line.${news ?? 'plain'}`, { kind, name: kind === 'Pod' ? shortPodName(name) : name, value })}
           </li>
         ))}

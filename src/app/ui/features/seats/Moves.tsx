@@ -52,7 +52,7 @@ function moveOption({ id, move, lacksTarget, node }: OfferedMove, { hasWork, isW
     id,
     label: t(`move.${move.type}`, { node: node?.name ?? '' }),
     detail: node && nodeFacts(node, t),
-    hint: move.type === 'sandbox' ? t('sandboxHint') : undefined,
+    hint: move.type === 'sandbox' || move.type === 'mount' ? t(`${move.type}Hint`) : undefined,
     testId: 'seat-move',
     outerTestId: move.type === 'leavePending' ? 'game-skip' : undefined,
     isMain: move.type === 'wait' && !hasWork,

@@ -59,13 +59,14 @@ export function SeatPanel(): ReactNode {
   // The last move plays to its end before the round does.
   const result = isLeft || !isPlaying ? comparison : undefined;
   const isAtWork = !result && !isLeft && !isLost;
+  const isWaiting = !seat.hasWork && seat.turns.length === 0 && isPlaying;
   return (
     <div className={styles['seat']} data-testid="seat-panel" data-part={knowledge.part} data-over={result !== undefined}>
       <Heading seat={seat} />
       <div className={styles['body']} data-testid={seat.round && knowledge.part === 'scheduler' ? 'game' : undefined}>
         <div className={styles['facts']} tabIndex={0} role="region" aria-label={t(result ? 'comparison.title' : 'known')}>
           {isAtWork && <p className={styles['job']}>{jobText(seat, t)}</p>}
-          {isAtWork && <Knowledge knowledge={knowledge} onChoose={(key) => setChoice({ key, inputCount })} />}
+          {isAtWork && <Knowledge knowledge={knowledge} isWaiting={isWaiting} onChoose={(key) => setChoice({ key, inputCount })} />}
           {isAtWork && <Watch seat={seat} />}
           {result && <Comparison seat={seat} comparison={result} />}
         </div>

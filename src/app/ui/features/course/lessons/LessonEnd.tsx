@@ -12,6 +12,8 @@ import { records } from '#app/lessons/progress.ts';
 import { type LessonStanding, standingIn } from '#app/lessons/standing.ts';
 import { isOnPath, useLesson } from '#app/lessons/state.ts';
 import { storedPathProgress } from '#app/lessons/stored-place.ts';
+import { dueCards } from '#app/lessons/review/due.ts';
+import { storedCards } from '#app/lessons/review/store.ts';
 import { storedIds } from '#app/lessons/stored-progress.ts';
 import { splitVariantId } from '#app/lessons/variant.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
@@ -114,6 +116,20 @@ function StartOver({ lesson, standing }: EndProps): React.JSX.Element {
   );
 }
 
+function FurtherReading({ lesson }: Pick<EndProps, 'lesson'>): React.JSX.Element {
+  const { t } = useTranslation('lessons');
+  return (
+    <div className={styles['furtherReading']}>
+      <ExplainerLink id={explainerOfLesson(splitVariantId(lesson.id).baseId)} />
+      {lesson.docs !== undefined && (
+        <a href={t('docsSite') + lesson.docs} target="_blank" rel="noreferrer" data-testid="lesson-docs">
+          {t('docs')}
+        </a>
+      )}
+    </div>
+  );
+}
+
 /** Shows what a finished lesson has taught, where the student is in the course, and where to go next. */
 function Summary({ lesson, standing, children }: EndProps & { readonly children?: React.ReactNode }): React.JSX.Element {
   const { t } = useTranslation('lessons');
@@ -128,14 +144,7 @@ function Summary({ lesson, standing, children }: EndProps & { readonly children?
         {lesson.debrief && <Words text={lesson.debrief} />}
       </p>
       <Ability lesson={lesson} standing={standing} />
-      <div className={styles['furtherReading']}>
-        <ExplainerLink id={explainerOfLesson(baseId)} />
-        {lesson.docs !== undefined && (
-          <a href={t('docsSite') + lesson.docs} target="_blank" rel="noreferrer" data-testid="lesson-docs">
-            {t('docs')}
-          </a>
-        )}
-      </div>
+      <FurtherReading lesson={lesson} />
       {LESSON_IDS.includes(baseId) && <CorePlace id={baseId} />}
       <DueReview />
       <div className={styles['help']}>
@@ -149,6 +158,32 @@ function Summary({ lesson, standing, children }: EndProps & { readonly children?
           </Button>
         )}
       </div>
+    </>
+  );
+}
+
+/** A lesson of the core path ends with what it has taught and one way on. The review is offered only if something is due. */
+function CoreLessonEnd({ lesson, standing }: EndProps): React.JSX.Element {
+  const { t } = useTranslation('course');
+  const [isReviewDue] = useState(() => dueCards(storedCards(), Date.now()).due.length > 0);
+  return (
+    <>
+      <p data-testid="lesson-debrief">{lesson.debrief && <Words text={lesson.debrief} />}</p>
+      <Ability lesson={lesson} standing={standing} />
+      <CorePlace id={lesson.id} />
+      {isReviewDue && <DueReview />}
+      <WayOn id={lesson.id} />
+      <details data-testid="lesson-end-more">
+        <summary>{t('end.more')}</summary>
+        <div className={styles['task']}>
+          <FurtherReading lesson={lesson} />
+          <div className={styles['help']}>
+            <NextLessons id={lesson.id} />
+            <StartOver lesson={lesson} standing={standing} />
+          </div>
+          <Notes lesson={lesson} />
+        </div>
+      </details>
     </>
   );
 }
@@ -207,6 +242,7 @@ export function LessonEnd({ lesson }: { readonly lesson: Lesson }): React.JSX.El
   const checkedTopic = isPathStep ? topicCheckedBy(splitVariantId(lesson.id).baseId) : undefined;
   if (checkedTopic) return <CheckEnd lesson={lesson} topic={checkedTopic} />;
   if (isPathStep && lesson.id === LAST_SITE_LESSON) return <LastLessonEnd lesson={lesson} />;
+  if (isPathStep && lesson.site && hasJustFinished) return <CoreLessonEnd lesson={lesson} standing={standing} />;
 
   return hasJustFinished ? (
     <>

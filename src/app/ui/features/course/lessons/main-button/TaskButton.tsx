@@ -12,6 +12,7 @@ import { useViews } from '#app/state/views.ts';
 import { isQuiet } from '#protocol/index.ts';
 import { activeFile, useFiles } from '#app/ui/actions/files/files.ts';
 import { areToolsCovered, useLayout } from '#app/ui/actions/layout.ts';
+import { skipToResult } from '#app/ui/actions/skip-to-result.ts';
 import { type ButtonAction, setFileMain, useTaskBar, useTaskBarSlots } from '#app/ui/actions/task-bar.ts';
 import { undoChanges } from '#app/ui/actions/task-help.ts';
 import { offerTrials } from '#app/ui/actions/trials/offer.ts';
@@ -79,8 +80,8 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
     return tool === 'editor' && isOfOpenFile ? 'editor' : actionButton(action, t);
   };
   const play = { label: t('main.play'), testId: 'lesson-play', run: () => world.play() };
-  // A phone in landscape has only the transport's Pause.
-  const pause = { label: t('main.pause'), testId: 'lesson-play', ...(hasBar && { run: () => world.pause() }) };
+  // The main button always leads on, so it does not pause. A phone in landscape has no bar for it.
+  const skip = { label: t('main.skip'), testId: 'lesson-play', ...(hasBar && { run: () => void skipToResult() }) };
   const next = nextAction(actions, work);
 
   if (seatAction && playback === undefined) return seatAction;
@@ -94,12 +95,12 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   if (undoCount > 0) return { label: t('main.undo'), testId: 'lesson-undo', run: () => void undoChanges(undoCount) };
   if (edited && !(next?.act && actions.indexOf(next) < actions.indexOf(edited))) return buttonFor(edited);
 
-  if (isWatching) return pause;
+  if (isWatching) return skip;
   if (tryButton && playback !== 'paused') return tryButton;
 
   // The next action need not wait for a command that only reads.
   if (task.kind === 'deed' && (!next || work.inputs.some((input) => !isQuiet(input)))) {
-    if (playback === 'playing' && !hasMissed) return pause;
+    if (playback === 'playing' && !hasMissed) return skip;
     if (playback === 'paused' || needsTime) return play;
   }
 
