@@ -251,8 +251,8 @@ stops:
 
   - name: { en: Apart, zh-CN: 彼此分开 }
     text:
-      en: The copies of your site should not fail together. So they have a **pod anti-affinity** against their own label, which keeps them on [different nodes](nodes//*). Ask for more copies than there are nodes.
-      zh-CN: 网站的几个副本不该一起出故障，所以它们针对自己的标签设置了 **Pod 反亲和性**，好分到[不同的节点](nodes//*)上。现在要求的副本比节点还多。
+      en: The copies of your site should not fail together. So they have a **pod anti-affinity** against their own label, which keeps them on [different nodes](nodes//*). We remove `search` and `api`, and you ask for more copies than there are nodes.
+      zh-CN: 网站的几个副本不该一起出故障，所以它们针对自己的标签设置了 **Pod 反亲和性**，好分到[不同的节点](nodes//*)上。我们先撤掉 `search` 和 `api`，然后你要求的副本比节点还多。
     keywords: [ podAntiAffinity, didn't match pod anti-affinity rules ]
     poll:
       question:
@@ -291,9 +291,10 @@ stops:
                     labelSelector: {matchLabels: {app: site}}
         start: required
     do:
+      - run: kubectl delete pod search api --ignore-not-found
       - { when: { rule: preferred }, run: kubectl delete deployment site }
       - { apply: site.yaml, replace: [{ from: 'replicas: 1', to: 'replicas: $KNOB(replicas)' }] }
-    since: 2
+    since: 3
     play: [ schedule, bind ]
     view: { name: scheduling }
     lines: |

@@ -168,13 +168,13 @@ stops:
       options:
         - { en: Nothing at all, zh-CN: 什么都不需要 }
         - { en: Another apply, zh-CN: 再 apply 一次 }
-        - { en: All nodes fixed, zh-CN: 所有节点都合适 }
+        - { en: A restart, zh-CN: 重启一次 }
       right: 0
       whyNot:
         - en: A Pending pod is still waiting for a node, and the scheduler tries it again by itself when room is freed.
           zh-CN: Pending 的 Pod 一直在等节点，一有空位，调度器就会自动重试。
-        - en: A pod runs on only one node, so one suitable node is enough.
-          zh-CN: 一个 Pod 只在一个节点上运行，所以有一个合适的节点就够了。
+        - en: The pod has never started, so there is nothing to restart. It only needs one suitable node.
+          zh-CN: 这个 Pod 还没启动过，谈不上重启。它只需要一个合适的节点。
     label: { en: Free the CPUs, zh-CN: 腾出 CPU }
     do:
       - run: kubectl delete pod batch

@@ -198,16 +198,16 @@ stops:
     goal:
       objects: { kind: pods, selector: app=train, where: { spec.nodeName: node-2 }, count: 1 }
 
-  - name: { en: Evict the others, zh-CN: 把别人请走 }
+  - name: { en: The taint becomes NoExecute, zh-CN: 污点改成 NoExecute }
     text:
-      en: One copy of [your site](pods/default/site-*) was on node-2 before the taint, and has been left alone. Now the team adds the strictest effect, **NoExecute**. Watch that copy, and your visitors.
-      zh-CN: '[你的网站](pods/default/site-*)有一个副本比污点来得早，一直留在 node-2 上。现在数据团队加上了最严格的效果 **NoExecute**。留意那个副本，还有你的访客。'
+      en: One copy of [your site](pods/default/site-*) was on node-2 before the taint, and has been left alone. Now the team changes to the strictest effect, **NoExecute**. Watch that copy, and your visitors.
+      zh-CN: '[你的网站](pods/default/site-*)有一个副本比污点来得早，一直留在 node-2 上。现在数据团队改用最严格的效果 **NoExecute**。留意那个副本，还有你的访客。'
     aside:
       en: '`train` stays, because a toleration that names no effect covers all three. A failed node gets a NoExecute taint too, which by default pods tolerate for five minutes.'
       zh-CN: '`train` 留了下来，因为不写效果的容忍度对三种效果都适用。节点故障时，Kubernetes 也会打上 NoExecute 污点，Pod 默认容忍它五分钟。'
     keywords: [NoExecute]
     do:
-      - run: kubectl taint node node-2 team=data:NoExecute
+      - run: kubectl taint node node-2 team=data:NoExecute team:NoSchedule-
     view: { name: cluster, without: [ lanes, labels, names ] }
     cause: none
     subject: [ nodes//node-2 ]

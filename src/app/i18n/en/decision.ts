@@ -89,6 +89,7 @@ export default {
   full: 'full',
   pending: 'Pending: no node fits',
   matching: 'matching pods',
+  shortMatching: 'counts',
   noRegion: 'no topology label',
   shownOf: '{{shown}} of its {{all}} nodes:',
   diskElsewhere: 'volume {{claim}} is in {{zones}}',

@@ -89,6 +89,7 @@ export default {
   full: '满',
   pending: 'Pending：没有合适的节点',
   matching: '匹配的 Pod',
+  shortMatching: '计数',
   noRegion: '没有拓扑标签',
   shownOf: '{{all}} 个节点中的 {{shown}} 个：',
   diskElsewhere: '卷 {{claim}} 在 {{zones}}',

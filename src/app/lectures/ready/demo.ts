@@ -52,7 +52,13 @@ function asChosen(stop: Stop, step: number, selection: Selection): readonly Stop
   const lines = (branch.lines?.split('\n').length ?? 0) <= QUOTED_LINES_MAX ? branch.lines : undefined;
 
   const changed = { ...branch, says, goal, subject, lines, scene: sceneOf(branch.scene, step, selection) };
-  const chosen: Stop = { ...stop, isDeeper: false, poll: pollOf(stop, change), branches: [changed, ...choices] };
+  const chosen: Stop = {
+    ...stop,
+    name: change.name ?? stop.name,
+    isDeeper: false,
+    poll: pollOf(stop, change),
+    branches: [changed, ...choices],
+  };
   return seat ? withSeat(chosen, seat) : [chosen];
 }
 

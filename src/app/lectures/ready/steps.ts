@@ -15,6 +15,7 @@ export interface ClassSeat {
 
 /** Each field replaces that of the explainer's step, except that the scene's `without` adds to it. */
 export interface StepChange extends Partial<Pick<Branch, 'says' | 'goal' | 'subject' | 'scene'>> {
+  readonly name?: Text;
   readonly poll?: Poll | 'none';
   /** The room has not read the paragraph, so some questions must say more. */
   readonly question?: Text;
@@ -35,6 +36,8 @@ const APPLICATION: ChapterScene = { without: ['control-plane'] };
 const CLOSED_PODS: ChapterScene = { without: ['control-plane', 'inside'] };
 /** Leaves out the arrow and the bubble, where the caption says the same. */
 const NO_CAUSE = { scene: { cause: { kind: 'none' } } } as const satisfies StepChange;
+
+const named = (en: string, chinese: string): StepChange => ({ name: { en, 'zh-CN': chinese } });
 
 const CONTROLLER_SEAT: ClassSeat = {
   name: { en: 'A pod is deleted, and you are the controller', 'zh-CN': '一个 Pod 被删了，你们来当控制器' },
@@ -117,8 +120,8 @@ export const SELECTIONS: Selections = {
   },
   scheduling: {
     scheduling: { steps: [1, 2, 3] },
-    affinity: { steps: [1, 3, 4], scene: { ...APPLICATION, layers: ['labels'] } },
-    spread: { steps: [1, 5], scene: APPLICATION },
+    affinity: { steps: [1, 4], scene: { ...APPLICATION, layers: ['labels'] } },
+    spread: { steps: [1, 5], scene: APPLICATION, changes: { 1: { scene: { lastStep: 2 } } } },
     taints: { steps: [1, 2, 3, 4], scene: APPLICATION },
     pending: { steps: [1, 2, 4], scene: APPLICATION },
     preemption: { steps: [1, 2, 3, 4], changes: { opening: { scene: { view: 'scheduling', section: 'board' } } } },
@@ -136,8 +139,35 @@ export const SELECTIONS: Selections = {
       scene: APPLICATION,
       changes: { 3: { scene: { ...NO_CAUSE.scene, without: ['lanes'] } }, 5: NO_CAUSE },
     },
-    configuration: { steps: [1, 3, 4, 5], scene: CLOSED_PODS, changes: { 3: NEW_PRICE, 4: { goal: visitorsGetPrice(20) } } },
-    'crash-loop': { steps: [1, 2, 3, 4, 5], scene: CLOSED_PODS, changes: { 4: NO_CAUSE, 5: NO_CAUSE } },
-    volumes: { steps: [1, 2, 3, 4], scene: CLOSED_PODS, changes: { 1: LOST_REVIEW } },
+    configuration: {
+      steps: [1, 3, 4, 5],
+      scene: CLOSED_PODS,
+      changes: {
+        1: named('The price moves into a ConfigMap', '把价格放进 ConfigMap'),
+        3: NEW_PRICE,
+        4: { ...named('We restart the Deployment', '重启 Deployment'), goal: visitorsGetPrice(20) },
+        5: named('A password goes into a Secret', '密码要放进 Secret'),
+      },
+    },
+    'crash-loop': {
+      steps: [1, 2, 3, 4, 5],
+      scene: CLOSED_PODS,
+      changes: {
+        2: {
+          question: {
+            en: 'A pod is in ImagePullBackOff. Where do you find out why?',
+            'zh-CN': 'Pod 处于 ImagePullBackOff，该去哪里找原因？',
+          },
+        },
+        3: named('We correct the image, and get CrashLoopBackOff', '镜像改对了，却变成 CrashLoopBackOff'),
+        4: NO_CAUSE,
+        5: { ...NO_CAUSE, ...named('We set PRICE', '补上 PRICE') },
+      },
+    },
+    volumes: {
+      steps: [1, 2, 3, 4],
+      scene: CLOSED_PODS,
+      changes: { 1: LOST_REVIEW, 3: named('The pod uses the claim, and Ann writes again', 'Pod 用上 PVC，Ann 重写评价') },
+    },
   },
 };

@@ -122,7 +122,10 @@ function itemWords(item: ShelfItem, scene: ClusterScene, showsCauses: boolean, t
       const keys = item.object.entries.flatMap(({ name, value = MASK }) =>
         textOf('note', [`${name}: ${value}`, name], { testId: `key-${name}` }),
       );
-      return [...namedWords(item.object, t), ...keys];
+      // A slide's shelf has two rows, and the value matters more than a row for the kind.
+      const { kind, name, missing } = item.object;
+      const hasOneTitle = scene.backRowPx !== undefined && !missing && keys.length > 0;
+      return [...(hasOneTitle ? textOf('name', [`${kind} ${name}`, name]) : namedWords(item.object, t)), ...keys];
     }
   }
 }

@@ -153,13 +153,15 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
   const removal = isRemovalTold && ghost ? t(`ghost.reason.${ghost.removal.type}`) : undefined;
   const reasons = [removal, showsCauses && ghost && removalText(ghost.removal, t), showsCauses && probe, state && restarts];
   const believed = isDead && isStored && !isStuck ? t('pod.believed', { status: pod.status }) : undefined;
+  // A slide prefers plainer words to smaller ones.
+  const isTooLongForSlide = state === 'ImagePullBackOff' && scene.backRowPx !== undefined;
 
   const wait = details?.wait && details.wait.untilUs > scene.nowUs ? [t(`pod.wait.${details.wait.reason}`), ''] : undefined;
   return [
     ...nameText(title, scene),
     ...tagOf(tile),
     ...textOf('id', scene.layers.has('names') && id),
-    ...textOf('state', state ?? (details?.endedRuns && restarts)),
+    ...textOf('state', isTooLongForSlide ? [state, t('pod.cannotStart')] : (state ?? (details?.endedRuns && restarts))),
     ...textOf('alert', showsCauses && !isDead && details && endText(details, pod, t)),
     ...textsOf('reason', [...reasons, successorText(tile, scene, t)]),
     ...textOf('wait', wait),

@@ -83,6 +83,7 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
   const isExample = messageId === EXAMPLE_ATTEMPT;
   // The slide's title says how the attempt ends.
   const hasNotes = !useViewRules((rules) => rules.isOwnSlide);
+  const isSlide = useViewRules((rules) => rules.isSlide);
   const isUnplaced = step.kind === 'result' && !found.attempt.node;
 
   const place = isExample ? (
@@ -97,7 +98,7 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
   const after = (
     <>
       {hasNotes && isUnplaced && !found.attempt.preemption?.nominated ? (
-        <Note tone="bad">{t('picture.pending')}</Note>
+        <Note tone="bad">{isSlide ? 'Pending' : t('picture.pending')}</Note>
       ) : (
         hasNotes && !isExample && !isWhatIf && <Moment atUs={found.atUs} pod={pod} />
       )}

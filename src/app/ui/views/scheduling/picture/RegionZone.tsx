@@ -25,7 +25,8 @@ function Heading({ frame: { step, found }, region: { name, nodes, count, limit }
       {!isNode && <b title={name}>{name || t('picture.noRegion')}</b>}
       {count !== undefined && (
         <span className={styles['count']} data-chosen={isChosen || undefined}>
-          {t('picture.matching')} <b>{isChosen && !found.isUncounted ? `${count} → ${count + 1}` : count}</b>
+          {t(isSlide ? 'picture.shortMatching' : 'picture.matching')}{' '}
+          <b>{isChosen && !found.isUncounted ? `${count} → ${count + 1}` : count}</b>
         </span>
       )}
       {limit && (
