@@ -17,7 +17,7 @@ test('a reader pulls the plug of any node, and the next step goes on about that 
   await expectStop(page, 3);
   await page.getByTestId('continue').click();
   await page.locator('[aria-current] [data-testid=poll-option]').first().click();
-  await expect(page.getByTestId('poll-because')).toContainText('brief network fault');
+  await expect(page.getByTestId('poll-guess')).toContainText('Its pod is replaced');
 
   await expect(page.getByTestId('cluster-invite')).toHaveCount(3);
   await expect(page.getByTestId('continue')).toHaveText('Pull the plug');
@@ -25,6 +25,7 @@ test('a reader pulls the plug of any node, and the next step goes on about that 
   await page.getByRole('button', { name: 'Pull the plug: node-3' }).click();
   await expect(page.getByTestId('chapter-console')).toContainText('Power off node-3');
   await expectStop(page, 4);
+  await expect(page.getByTestId('poll-because')).toContainText('brief network fault');
 
   await page.getByTestId('continue').click();
   await expectStop(page, 5);

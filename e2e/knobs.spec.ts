@@ -47,9 +47,9 @@ test('on a phone, the first paragraph is in sight, a question comes before its r
   await expectAccessible(page);
 
   await stop.getByTestId('poll-option').last().click();
-  await expect(stop.getByTestId('poll-verdict')).toContainText('猜对了');
   await page.getByTestId('cluster-invite').click();
   await expect(page.getByTestId('cluster-ghost')).toHaveCount(1, SLOW);
+  await expect(stop.getByTestId('poll-verdict')).toContainText('猜对了', SLOW);
 
   await page.locator('[data-testid=cluster-machine][data-name=node-2]').getByText('node-2').click();
   await expect(stop.getByTestId('knob-result')).toContainText('node-2 上恰好没有 Pod', SLOW);

@@ -81,7 +81,7 @@ test.each(CORE_PATH.slice(0, 4))('%s has a quiet picture, and a task in which th
 });
 
 test.each([
-  ['site-deployment', ['scheduler', 'kubelet']],
+  ['site-deployment', ['kubelet', 'scheduler']],
   ['site-healing', ['controller', 'controller']],
 ])('%s is practised in the seats', (id, parts) => {
   const acts = builtInLesson(id)!.tasks.flatMap((task) => (task.kind === 'deed' ? task.solution : []));

@@ -70,8 +70,8 @@ stops:
       en: A Service and its pods
       zh-CN: Service 和它的 Pod
     text:
-      en: 'Each of [your pods](pods/default/site-*) has its own address, and a replacement gets a new one. Visitors need [one that stays](services/default/site): a Service. The pods that its selector finds are its **endpoints**.'
-      zh-CN: '[你的每个 Pod](pods/default/site-*) 都有自己的地址，换一个 Pod，地址就变了。访客需要[一个不变的地址](services/default/site)，这就是 Service。它的选择算符找到的 Pod，叫它的**端点**。'
+      en: 'Each of [your pods](pods/default/site-*) has its own address, and a replacement gets a new one. Visitors need [one that stays](services/default/site): a **Service**. The pods that its selector finds are its **endpoints**.'
+      zh-CN: '[你的每个 Pod](pods/default/site-*) 都有自己的地址，换一个 Pod，地址就变了。访客需要[一个不变的地址](services/default/site)，这就是 **Service**。它的选择算符找到的 Pod，叫它的**端点**。'
     keywords: [selector]
     knobs:
       - name: selector

@@ -89,11 +89,11 @@ stops:
 
   - name: { en: Tell the cluster instead, zh-CN: 改为告诉集群 }
     text:
-      en: 'Kubernetes joins nodes into a **cluster**, which a **control plane** [manages](#cluster-control-plane). We start again, and hand it a **Deployment**: [an order](deployments.apps/default/site) to keep your site running. It runs each container in [a wrapper](newPods), a **pod**. Visitors come in through a **Service**.'
-      zh-CN: Kubernetes 把多个节点连成一个**集群**，由**控制平面**[统一管理](#cluster-control-plane)。我们从头再来，交给它一个 **Deployment**，也就是“让网站一直运行”的[要求](deployments.apps/default/site)。它运行容器时会套上[一层外壳](newPods)，叫 **Pod**。访客则从 **Service** 进来。
+      en: We start again, with Kubernetes. It joins the nodes into a **cluster**, [managed](#cluster-control-plane) by its **control plane**. We hand it [an order](deployments.apps/default/site) to keep your site running, a **Deployment**. The container now comes in [a wrapper](newPods), a **pod**.
+      zh-CN: 我们用 Kubernetes 从头再来。它把节点连成一个**集群**，由**控制平面**[统一管理](#cluster-control-plane)。我们交给它一个“让网站一直运行”的[要求](deployments.apps/default/site)，也就是 **Deployment**。容器这回套着[一层外壳](newPods)，叫 **Pod**。
     aside:
-      en: The command **kubectl** sends the order. The pods to which a Service leads are its **endpoints**.
-      zh-CN: 这个要求是用 **kubectl** 命令提交的。Service 通向的那些 Pod 叫它的**端点**。
+      en: The command **kubectl** sends the order. Visitors come in through a **Service**, and the pods to which it leads are its **endpoints**.
+      zh-CN: 这个要求是用 **kubectl** 命令提交的。访客从 **Service** 进来，它通向的那些 Pod 叫它的**端点**。
     do:
       - fault: { type: nodeStart, node: node-1 }
       - keepReloading: false
@@ -103,7 +103,7 @@ stops:
       - apply: site.yaml
     since: 6
     play: [store, schedule, bind]
-    view: &managed { name: cluster, layers: [control-plane], without: [lanes] }
+    view: &managed { name: cluster, without: [lanes] }
     unnamed: all
     cause: schedule
     subject: [deployments.apps/default/site]
@@ -118,8 +118,8 @@ stops:
       en: The control plane keeps comparing your order with what runs. Pull the plug of node-1 again.
       zh-CN: 控制平面会不断对比你的要求和实际情况。再拔一次 node-1 的电源。
     aside:
-      en: Kubernetes waits that long in case the node returns. Then it gives the pod up, or **evicts** it. The Service drops the pod from its **endpoints** sooner, after about a minute.
-      zh-CN: Kubernetes 等这么久，是因为节点也许还会恢复。等不到，它就放弃这个 Pod，这叫**驱逐**。Service 则快一些，大约一分钟后就把它从**端点**里去掉了。
+      en: Kubernetes waits that long in case the node returns. Then it gives the pod up, or **evicts** it. The **Service** drops the pod from its **endpoints** sooner, after about a minute.
+      zh-CN: Kubernetes 等这么久，是因为节点也许还会恢复。等不到，它就放弃这个 Pod，这叫**驱逐**。**Service** 则快一些，大约一分钟后就把它从**端点**里去掉了。
     poll:
       question:
         en: node-1 loses power again. What does Kubernetes do?
@@ -179,8 +179,8 @@ stops:
       en: node-1 is back. From now on you only change [the order](deployments.apps/default/site), and Kubernetes does the rest.
       zh-CN: node-1 恢复了。今后你只管修改[要求](deployments.apps/default/site)，其余的交给 Kubernetes。
     aside:
-      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master. Each new pod becomes an **endpoint** of the Service.
-      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 Service 的**端点**。
+      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master. Each new pod becomes an **endpoint** of the **Service**.
+      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 **Service** 的**端点**。
     label: { en: More copies, zh-CN: 多运行几份 }
     do:
       - fault: { type: nodeStart, node: node-1 }

@@ -22,7 +22,7 @@ export default {
   /** On the main button and in the picture. */
   invite: {
     delete: 'Delete a pod',
-    crash: 'Crash a container',
+    crash: 'Cause a crash',
     powerOff: 'Pull the plug',
     powerOn: 'Power it on',
     cordon: 'Cordon a node',

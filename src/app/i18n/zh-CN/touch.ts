@@ -20,7 +20,7 @@ export default {
   },
   invite: {
     delete: '删除一个 Pod',
-    crash: '让一个容器崩溃',
+    crash: '制造一次崩溃',
     powerOff: '拔掉电源',
     powerOn: '接通电源',
     cordon: '封锁一个节点',

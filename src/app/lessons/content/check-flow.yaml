@@ -19,8 +19,8 @@ setup:
 tasks:
   - title: { en: The file is lost, zh-CN: 文件找不到了 }
     ask:
-      en: A wiki runs in two pods, and nobody has its file.
-      zh-CN: 一个维基运行在两个 Pod 里，可谁也没有它的文件。
+      en: A wiki runs in two pods, and nobody has its file. Use the terminal, or the view.
+      zh-CN: 一个维基运行在两个 Pod 里，可谁也没有它的文件。可以用终端，也可以直接在视图里操作。
     wanted:
       en: It keeps exactly $COUNT pods, even if one is deleted later.
       zh-CN: 它保持正好 $COUNT 个 Pod，以后删掉一个也会补上。

@@ -9,8 +9,8 @@ about:
 site: none
 cluster:
   behaviorVersion: 12
-  # The first pod goes to the largest node, whatever the student's words are.
-  nodes: [{ name: node-1, cpu: 8, memory: 16Gi }, { name: node-2 }, { name: node-3 }]
+  # The pods go to the nodes in the order of their size, whatever the student's words are.
+  nodes: [{ name: node-1, cpu: 8, memory: 16Gi }, { name: node-2 }, { name: node-3, cpu: 2, memory: 4Gi }]
 view: { name: cluster, layers: [labels] }
 quiet: true
 nodeDetails: []
@@ -42,8 +42,8 @@ files:
 tasks:
   - title: { en: Never down for good again, zh-CN: 让网站自己回来 }
     ask:
-      en: In `site.yaml`, your pod is now the `template` of a Deployment. The template tags each pod with a **label**, and the **selector** must look for that. Replace each `TODO`.
-      zh-CN: '`site.yaml` 里，你的 Pod 成了 Deployment 的模板（`template`）。模板给每个 Pod 贴上**标签**，**选择算符**必须按这个标签来找。把每个 `TODO` 换掉。'
+      en: In `site.yaml`, your pod, without its helper, is now the `template` of a Deployment. The template tags each pod with a **label**, and the **selector** must look for that. Replace each `TODO`.
+      zh-CN: '`site.yaml` 里，你的 Pod 去掉了帮手，成了 Deployment 的模板（`template`）。模板给每个 Pod 贴上**标签**，**选择算符**必须按这个标签来找。把每个 `TODO` 换掉。'
     wanted:
       en: The Deployment keeps exactly one pod running.
       zh-CN: Deployment 保持正好一个 Pod 在运行。
@@ -70,55 +70,59 @@ tasks:
       en: If this pod is lost, the selector finds none, and the template makes another.
       zh-CN: 这个 Pod 要是没了，选择算符一个也找不到，就会照着模板再造一个。
 
-  - title: { en: You are the scheduler, zh-CN: 你来当调度器 }
-    ask:
-      en: A second replica is coming. It stays **Pending** until you **bind** it to a node.
-      zh-CN: 第二个副本就要来了。在你把它**绑定**到节点之前，它会一直处于 **Pending**（等待中）。
-    view: cluster
-    wanted:
-      en: No single node’s failure stops your site.
-      zh-CN: 无论哪个节点坏了，网站都不会停。
-    seat:
-      take: scheduler
-      events: [kubectl scale deployment site --replicas=2]
-    hints:
-      - when: { objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: { min: 2 } } }
-        text:
-          en: Both pods would fail with node-1. A pod never moves, so undo your move, and choose another node.
-          zh-CN: node-1 一坏，两个 Pod 就都没了。Pod 不能搬家，请撤销这一步，换一个节点。
-    goal:
-      - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: 1 }
-      - objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
-    solution: [{ seat: { bind: node-2 } }, { seat: wait }]
-    alternatives:
-      - [{ seat: { bind: node-3 } }, { seat: wait }]
-    nearMisses:
-      - actions: [{ seat: { bind: node-1 } }, { seat: wait }]
-    learned:
-      en: 'You only wrote down a node. That replica was ordered with `$ kubectl scale deployment site --replicas=2`'
-      zh-CN: 你只是写下了一个节点的名字。这个副本是这样要来的：`$ kubectl scale deployment site --replicas=2`
-
   - title: { en: You are the kubelet, zh-CN: 你来当 kubelet }
     ask:
-      en: A third replica will be bound to the empty node. Work out what it needs before it can start.
-      zh-CN: 第三个副本会分到空着的那个节点。想一想，它启动之前需要些什么。
+      en: A second replica is coming to node-2, and will not start without you. Like every pod, it has a small volume from Kubernetes.
+      zh-CN: 第二个副本就要来到 node-2，你不动手，它就不会启动。和所有 Pod 一样，它带着 Kubernetes 给的一个小卷。
     view: cluster
     wanted:
       en: It runs, and the API server knows.
       zh-CN: 它运行起来，API 服务器也知道了。
     seat:
       take: kubelet
-      events: [kubectl scale deployment site --replicas=3]
+      node: node-2
+      events: [kubectl scale deployment site --replicas=2]
     hints:
       - text:
           en: A container needs its volumes, a sandbox and its image. Nobody learns that it runs until you report it.
           zh-CN: 容器需要卷、沙箱和镜像。你不上报，就没有谁知道它已经在运行。
     goal:
-      objects: { kind: deployment, name: site, where: { status.readyReplicas: 3 } }
+      objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
     solution: [{ seat: mount }, { seat: sandbox }, { seat: pull }, { seat: start }, { seat: report }, { seat: wait }]
     learned:
-      en: Every pod gets to run in this way.
-      zh-CN: 每个 Pod 都是这样运行起来的。
+      en: 'Every pod starts in this way. This one was ordered with `$ kubectl scale deployment site --replicas=2`'
+      zh-CN: 每个 Pod 都是这样启动的。这个副本是用这条命令要来的：`$ kubectl scale deployment site --replicas=2`
+
+  - title: { en: You are the scheduler, zh-CN: 你来当调度器 }
+    ask:
+      en: Who chose node-2? Now you do. A third replica stays **Pending** until you **bind** it to a node.
+      zh-CN: 刚才是谁选的 node-2？这次由你来选。在你把第三个副本**绑定**到节点之前，它会一直处于 **Pending**（等待中）。
+    view: cluster
+    wanted:
+      en: Whichever node fails, two pods keep running.
+      zh-CN: 无论哪个节点坏了，都还有两个 Pod 在运行。
+    seat:
+      take: scheduler
+      events: [kubectl scale deployment site --replicas=3]
+    hints:
+      - when:
+          - objects: { kind: pods, selector: app=site, where: { spec.nodeName: { exists: true } }, count: 3 }
+          - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-3 }, count: 0 }
+        text:
+          en: Two pods would fail with one node. A pod never moves, so undo your move, and choose another node.
+          zh-CN: 有一个节点一坏，就会带走两个 Pod。Pod 不能搬家，请撤销这一步，换一个节点。
+      - text:
+          en: The node with the most room is not the safest. Which has no pod yet?
+          zh-CN: 空间最大的节点未必最保险。哪个节点上还没有 Pod？
+    goal:
+      - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-3 }, count: 1 }
+      - objects: { kind: deployment, name: site, where: { status.readyReplicas: 3 } }
+    solution: [{ seat: { bind: node-3 } }, { seat: wait }]
+    nearMisses:
+      - actions: [{ seat: { bind: node-1 } }, { seat: wait }]
+    learned:
+      en: You only wrote down a node. Its kubelet did the rest.
+      zh-CN: 你只是写下了一个节点的名字，其余的都是那里的 kubelet 做的。
 
   - title: { en: Two are enough, zh-CN: 两个就够了 }
     ask:

@@ -63,7 +63,8 @@ tasks:
       en: The real controller is back, and a colleague has been at your site.
       zh-CN: 真正的控制器回来了，而一位同事动过你的网站。
     events:
-      - run: kubectl scale deployment site --replicas=0
+      - run: kubectl patch deployment site --patch-file change.yaml
+        files: [{ name: change.yaml, text: 'spec: {replicas: 0}' }]
     wanted:
       en: Visitors get your words, from at least two pods.
       zh-CN: 访客重新看到你的话，而且至少有两个 Pod。

@@ -50,8 +50,8 @@ tasks:
 
   - title: { en: Make room for a helper, zh-CN: 为帮手腾出位置 }
     ask:
-      en: 'A pod cannot gain a container, so yours has to go first: `$ kubectl delete pod site`'
-      zh-CN: Pod 建好后不能再添容器，只能先把它删掉：`$ kubectl delete pod site`
+      en: 'Your site should get a helper that can check on it. A pod cannot gain a container, so yours has to go first: `$ kubectl delete pod site`'
+      zh-CN: 网站需要一个能随时查看它的帮手。可 Pod 建好后不能再添容器，只能先把它删掉：`$ kubectl delete pod site`
     predict:
       - ask:
           en: You delete your site’s pod. What does Kubernetes do next?
@@ -132,8 +132,8 @@ tasks:
 
   - title: { en: No address needed, zh-CN: 不用再查地址 }
     ask:
-      en: 'With `-c`, you choose a container: `$ kubectl exec site -c helper -- COMMAND`'
-      zh-CN: 加上 `-c` 可以指定容器：`$ kubectl exec site -c helper -- COMMAND`
+      en: 'Let the helper check on your site. Its image has `curl`, and `-c` chooses a container: `$ kubectl exec site -c helper -- COMMAND`'
+      zh-CN: 让帮手查看一下网站。它的镜像里有 `curl`，`-c` 用来指定容器：`$ kubectl exec site -c helper -- COMMAND`
     view: *inside
     wanted:
       en: '`helper` gets your words, without using an IP address.'

@@ -7,7 +7,7 @@ about:
   zh-CN: 把你自己的话放进 Pod，再到浏览器里看到它。
 site: none
 cluster: { behaviorVersion: 12, nodes: 2 }
-view: flow
+view: cluster
 quiet: true
 componentNames: false
 nodeDetails: []
@@ -74,9 +74,18 @@ tasks:
 
   - title: { en: Be its first visitor, zh-CN: 做它的第一位访客 }
     ask:
-      en: 'Open a tunnel from your computer, with that number as PORT: `$ kubectl port-forward site 8080:PORT`. Then visit `open http://localhost:8080`'
-      zh-CN: 从你的电脑开一条隧道，把 PORT 换成刚才的数字：`$ kubectl port-forward site 8080:PORT`。然后访问 `open http://localhost:8080`
-    view: cluster
+      en: |-
+        Open a tunnel from your computer, with that number in place of PORT:
+
+        `$ kubectl port-forward site 8080:PORT`
+
+        Then visit `open http://localhost:8080`
+      zh-CN: |-
+        从你的电脑开一条隧道，把 PORT 换成刚才的数字：
+
+        `$ kubectl port-forward site 8080:PORT`
+
+        然后访问 `open http://localhost:8080`
     wanted:
       en: Your words are in the browser.
       zh-CN: 浏览器里出现你写的话。

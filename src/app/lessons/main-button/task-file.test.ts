@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { builtInLesson } from '../content/built-in.ts';
 import { LESSONS } from '../content/index.ts';
-import { type ActionTask, writtenFiles } from '../lesson.ts';
+import { type ActionTask, filesBefore, writtenFiles } from '../lesson.ts';
 import { filesToEdit, taskActions } from './task-actions.ts';
-import { fileNamedIn, firstFileOf } from './task-file.ts';
+import { fileNamedIn, firstFileOf, firstLineOf } from './task-file.ts';
 
 test('the third task of build-push-run opens start.sh, and asks for no other edit', () => {
   const lesson = builtInLesson('build-push-run')!;
@@ -26,4 +26,13 @@ test('a task that applies files opens one that its solution writes', () => {
     }),
   );
   expect(others).toEqual([]);
+});
+
+test.each([
+  ['site-service', 1, 'app: TODO'],
+  ['site-deployment', 4, 'replicas: 1'],
+])('%s, task %i opens at the line to edit', (id, number, line) => {
+  const lesson = builtInLesson(id)!;
+  const file = filesBefore(lesson, number - 1)[0]!;
+  expect(file.text.split('\n')[firstLineOf(lesson.tasks[number - 1], file)! - 1]?.trim()).toBe(line);
 });

@@ -1,4 +1,5 @@
 // A stop's question, which is asked before its paragraph and its result are shown.
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Stop } from '#app/explainers/explainer.ts';
 import { usePreferences } from '../../kit/preferences.ts';
@@ -6,6 +7,7 @@ import { Prose } from './Article.tsx';
 import styles from './Reader.module.css';
 import { answerPoll } from '../../actions/reading/reader.ts';
 import { useReader } from '../../actions/reading/reader-state.ts';
+import { useHasPlayed } from './useHasPlayed.ts';
 
 interface PollProps {
   readonly poll: NonNullable<Stop['poll']>;
@@ -47,13 +49,28 @@ export function PollCard({ poll, index }: PollProps): React.JSX.Element {
   );
 }
 
+/** A guess is judged only once its step has played, so that the picture is the first to tell. */
 export function PollVerdict({ poll: { question, options, right, whyNot }, index }: PollProps): React.ReactNode {
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
   const chosen = useReader(({ guesses }) => guesses[index]);
   // The question was about the stop's own actions, and its answer would contradict another choice.
   const isOtherChoice = useReader(({ paragraph, branch }) => paragraph === index && branch > 0);
+  const hasPlayed = useHasPlayed(index);
+  const [isJudged, setIsJudged] = useState(false);
   if (chosen === undefined) return undefined;
+
+  // The verdict stays while the reader plays the step again.
+  if (hasPlayed && !isJudged) setIsJudged(true);
+  if (!isJudged)
+    return (
+      <p className={styles['guess']} data-tone="now" data-testid="poll-guess">
+        <Prose markup={question[language]} />
+        <span>
+          <b>{t('guessed')}</b> <Prose markup={options[chosen]?.[language] ?? ''} />
+        </span>
+      </p>
+    );
 
   const isRight = chosen === right;
   return (
