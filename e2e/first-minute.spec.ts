@@ -166,7 +166,7 @@ test(
     },
     'a lesson shows only the tabs and tools that it uses': async (page) => {
       await openLessonAt(page, '?lesson=site-start');
-      await expect(page.getByRole('tab')).toHaveText(['Cluster']);
+      await expect(page.getByRole('tab')).toHaveText(['Flow', 'Cluster']);
       for (const id of ['faults', 'clusters']) await expect(page.getByTestId(id)).toHaveCount(0);
     },
   }),

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
-import { openLessonAt, openMessages, openWorld, pause, setSpeed } from './world.ts';
+import { openLessonAt, openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
 
 /** Returns how many characters fit in a line of the terminal. */
 function terminalColumns(page: Page): Promise<number> {
@@ -117,6 +117,6 @@ test('in presenter mode on a small screen the inspector covers nothing, and a le
   await page.getByTestId('lesson-show').click();
   await expect(page.getByTestId('lesson-learned')).toBeVisible({ timeout: 120_000 });
   expect((await page.getByTestId('panel-stage').boundingBox())?.height).toBeGreaterThan(600);
-  await expect(page.locator('[data-testid=cluster-pod][data-look=ready]')).toHaveCount(1);
+  await expect(pods(page, 'Running')).toHaveCount(1);
   await pause(page);
 });

@@ -12,7 +12,7 @@ import {
 } from '#app/state/clusters/cluster.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '#app/state/clusters/open.ts';
-import { markAtRest, releasePause, setGuide } from '#app/state/playback.ts';
+import { markAtRest, releasePause, setGuide, setPassedSteps } from '#app/state/playback.ts';
 import type { Verdict } from '#app/state/player.ts';
 import { isSchedulingShown, openScheduling } from '#app/state/scheduling.ts';
 import { useViews } from '#app/state/views.ts';
@@ -47,6 +47,9 @@ const taskOf = ({ lesson, at }: LessonState): Task | undefined => lesson?.tasks[
 
 const isTroubleshooting = ({ id }: Lesson): boolean => seedOf(id) !== undefined || TROUBLESHOOTING_IDS.includes(splitVariantId(id).baseId);
 
+/** A student who has yet to meet the parts is told only who stores a pod, who places it and who starts it. */
+const DETAIL_STEPS = ['notice', 'bind', 'sandbox', 'network', 'pull'];
+
 /** The playback rules of the open task. */
 let rules: TaskPlayback | undefined;
 /** The state of the work that the feedback on screen is about. */
@@ -73,6 +76,7 @@ export function showClusterLesson(): void {
   const task = lesson?.tasks[at];
   rules = lesson && task && new TaskPlayback(lesson, at, world, () => currentContext(lesson));
   setGuide(rules && afterStep);
+  setPassedSteps(lesson?.componentNames === false ? DETAIL_STEPS : undefined);
   const hidesCauses = lesson !== undefined && at < lesson.tasks.length && (isTroubleshooting(lesson) || isInTest(progress ?? {}));
   useLesson.setState({
     lesson,

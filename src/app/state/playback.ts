@@ -41,11 +41,18 @@ function showMessageUpdate(update: Update, { isTold, beats }: CaptionWeight = { 
 
 const shownStepOf = ({ step, result }: StoryFrame): StoryStep | undefined => (result || !isStory() ? undefined : step);
 
+let passesOver: Pacing['passesOver'];
+
+/** Names the story steps that the open lesson has no need to explain. */
+export function setPassedSteps(codes: Pacing['passesOver']): void {
+  passesOver = codes;
+}
+
 /** Returns the pacing of a story whose captions are read. */
 export function captionPacing(): Pacing {
   const dwellsOn = goal?.plays;
   // A chapter that names no step has no captions.
-  return dwellsOn?.length === 0 ? {} : { dwellsOn, readingMs: ({ caption }) => readingMs(captionParts(caption, i18next)) };
+  return dwellsOn?.length === 0 ? {} : { dwellsOn, passesOver, readingMs: ({ caption }) => readingMs(captionParts(caption, i18next)) };
 }
 
 /** The next step only announces a line typed into a shell. Its echo and output come after that step, so it is not held for reading. */

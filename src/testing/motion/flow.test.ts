@@ -66,3 +66,15 @@ describe('the motion of the Flow view', () => {
     expect([created.keepsNodesClosed, scaled.keepsNodesClosed]).toEqual([false, true]);
   });
 });
+
+test('a step that is passed over is brief, and leaves the caption before it standing', () => {
+  const cluster = new PlayedCluster();
+  cluster.submitInput(command('run web --image=nginx:1.27'));
+  const pacing = { view: 'flow', readingMs: () => 4_000 } as const;
+  const whole = cluster.nextMotion('flow', pacing)!;
+  const brief = cluster.nextMotion('flow', { ...pacing, passesOver: ['notice', 'bind', 'sandbox', 'network', 'pull'] })!;
+
+  const told = new Set(brief.steps.filter(({ frame }) => !frame?.result).map((step) => step.told?.caption.code));
+  expect([...told]).toEqual(['submit', 'store', 'schedule', 'start']);
+  expect(brief.durationMs).toBeLessThan(0.65 * whole.durationMs);
+});

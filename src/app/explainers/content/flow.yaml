@@ -208,8 +208,8 @@ stops:
       en: Start the container
       zh-CN: 启动容器
     text:
-      en: 'Now look inside one node. Its kubelet has learned of its pod from [the API server](kube-apiserver), and has made a **sandbox**: the pod’s shell, with its IP address. [The container](#sandbox-container) still lacks its image.'
-      zh-CN: 再看一个节点的内部。它的 kubelet 从 [API 服务器](kube-apiserver)得知来了 Pod，已经建好**沙箱**，也就是带着 IP 地址的 Pod 外壳。[容器](#sandbox-container)还缺镜像。
+      en: 'Now look inside one node. Its kubelet learns of the pod from [the API server](kube-apiserver). [The container](#sandbox-container) needs its image, and a **sandbox**: the pod’s shell, with an IP address.'
+      zh-CN: 再看一个节点的内部。它的 kubelet 从 [API 服务器](kube-apiserver)得知来了 Pod。[容器](#sandbox-container)需要镜像，还需要**沙箱**，也就是带着 IP 地址的 Pod 外壳。
     aside:
       en: The kubelet leaves this work to the container runtime, which pulls the image and starts the container in the pod’s sandbox.
       zh-CN: 这些活 kubelet 是交给容器运行时去做的：由它拉取镜像，并在 Pod 的沙箱里启动容器。

@@ -7,7 +7,7 @@ about:
   zh-CN: 把你自己的话放进 Pod，再到浏览器里看到它。
 site: none
 cluster: { behaviorVersion: 12, nodes: 2 }
-view: cluster
+view: flow
 quiet: true
 componentNames: false
 nodeDetails: []
@@ -86,6 +86,7 @@ tasks:
         `$ kubectl port-forward site 8080:PORT`
 
         然后访问 `open http://localhost:8080`
+    view: cluster
     wanted:
       en: Your words are in the browser.
       zh-CN: 浏览器里出现你写的话。

@@ -6,6 +6,8 @@ import { type DraftStep, lengthOf, scaled } from './motion.ts';
 export interface Pacing {
   /** The caption codes of the story steps to dwell on. The others are played faster. Without any, all are alike. */
   readonly dwellsOn?: readonly string[] | undefined;
+  /** The caption codes of the story steps that are played faster, under the caption of the step before. */
+  readonly passesOver?: readonly string[] | undefined;
   /** The subject of an explainer's step: things of the scene, and perhaps a kind of event. */
   readonly subject?: { readonly things: readonly Thing[]; readonly causeKind: string | undefined } | undefined;
   /** What happens up to this position only prepares the point, and is played fastest. */
@@ -23,6 +25,8 @@ export interface Pacing {
 /** The share of its usual length that a step gets if it is not dwelt on. */
 export const PASSING_SHARE = 0.45;
 const FASTEST_SHARE = 0.45;
+
+export const isPassedOver = ({ caption }: StoryFrame, { passesOver = [] }: Pacing): boolean => passesOver.includes(caption.code);
 
 export function isDweltOn({ caption }: StoryFrame, { dwellsOn = [] }: Pacing): boolean {
   return dwellsOn.length === 0 || dwellsOn.includes(caption.code);

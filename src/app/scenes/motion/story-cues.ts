@@ -4,7 +4,7 @@ import type { StoryFrame, StoryStep, ViewId } from '#protocol/index.ts';
 import type { SectionAnswer } from '#protocol/motion.ts';
 import { TURN_MS, turnsUpTo } from '../flow/turns.ts';
 import { type CueLengths, type DraftStep, type Motion, type Snapshot, motionOf, scaled } from './motion.ts';
-import { PASSING_SHARE, type Pacing, isDweltOn, lastingAtLeast, withinWantedLength } from './pacing.ts';
+import { PASSING_SHARE, type Pacing, isDweltOn, isPassedOver, lastingAtLeast, withinWantedLength } from './pacing.ts';
 import type { Snapshots } from './snapshots.ts';
 
 /** The travel of one wave of messages, and that of an object through the API server's stages. */
@@ -71,7 +71,7 @@ type StoryPacing = Pacing & { readonly sectionTiming?: SectionTiming | undefined
 
 function storyStep(frame: StoryFrame, before: Snapshot, after: Snapshot, pacing: StoryPacing, isPassed: boolean): DraftStep {
   const { view = 'flow' } = pacing;
-  const isDwelt = isDweltOn(frame, pacing) && !isPassed;
+  const isDwelt = isDweltOn(frame, pacing) && !isPassedOver(frame, pacing) && !isPassed;
   const readingMs = isDwelt && !frame.result ? pacing.readingMs?.(frame) : undefined;
 
   const travelMs = view === 'flow' ? Math.min(travelMsOf(frame.step), (readingMs ?? Infinity) * TRAVEL_SHARE) : 0;
@@ -100,7 +100,8 @@ export function storyMotion({ start, steps }: Snapshots, pacing: StoryPacing): M
 
   const drafts = frames.map((frame, index) => {
     const isPassed = isClosed && reportShareOf(frame.step) === 1;
-    return storyStep(frame, ends[index - 1] ?? start, ends[index] ?? start, pacing, isPassed);
+    const told = frames.slice(0, index + 1).findLast((each) => !isPassedOver(each, pacing)) ?? frame;
+    return { ...storyStep(frame, ends[index - 1] ?? start, ends[index] ?? start, pacing, isPassed), told };
   });
   return { ...motionOf(start, withinWantedLength(drafts, pacing)), keepsNodesClosed: isClosed };
 }
