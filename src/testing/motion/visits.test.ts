@@ -141,3 +141,15 @@ test('the pods of the last second take turns, and each keeps its share', () => {
 
   expect(interleaved(visits).map(({ route }) => route)).toMatchObject(['a', 'b', 'a', 'a', 'b', 'a'].map((key) => [{ key }]));
 });
+
+test('no visit reaches a pod after its label has taken it out of the Service', () => {
+  const cluster = new PlayedCluster();
+  play(cluster, apply(site('today: 10')));
+  play(cluster, VISITORS);
+  const { key, name } = [...cluster.model.pods.values()].find(({ namespace }) => namespace === 'default')!;
+  play(cluster, command(`label pod ${name} app=draft --overwrite`));
+
+  const visits = cluster.resting.cluster!.traffic.flatMap((traffic) => traffic.visits);
+  expect(visits.length).toBeGreaterThan(0);
+  expect(visits.flatMap(({ route }) => route)).not.toContainEqual(expect.objectContaining({ type: 'pod', key }));
+});

@@ -43,6 +43,16 @@ function hasLostServer({ route, failure }: EndedRequest, places: Places): boolea
   return !failure && route.some((stop) => stop.type === 'pod' && isLost(stop.key));
 }
 
+/**
+ * Whether a request was answered by a pod that has left its Service since, and lives on, as after a change of its label. Played now, it would
+ * seem to have come after that change. A terminating pod really gets late requests.
+ */
+function hasLeftService({ route, failure }: EndedRequest, services: readonly ClusterService[], places: Places): boolean {
+  const isTerminating = (key: string): boolean =>
+    (places.sources.cluster.get(`/registry/pods/${key}`) as Pod | undefined)?.metadata.deletionTimestamp !== undefined;
+  return !failure && isLateRoute(route, services) && !route.some((stop) => stop.type === 'pod' && isTerminating(stop.key));
+}
+
 /** @param requests oldest first */
 export function chooseVisits(
   requests: readonly EndedRequest[],
@@ -52,7 +62,7 @@ export function chooseVisits(
   const lastUs = requests.at(-1)?.endUs ?? 0;
 
   const visits = requests.flatMap((request, index): ClusterVisit | [] => {
-    if (hasLostServer(request, places)) return [];
+    if (hasLostServer(request, places) || hasLeftService(request, services, places)) return [];
 
     const { endUs, ...visit } = request;
     const late = isLateRoute(request.route, services);

@@ -45,7 +45,12 @@ interface TripProps {
 
 /** A late request takes a line that its Service no longer has, so that line is drawn with it. */
 function TripDot({ trip: { slot, visit, traffic }, picture: { scene, router }, time, among }: TripProps): ReactNode {
-  const way = useMemo(() => wayOf(visit, traffic, scene, router), [visit, traffic, scene, router]);
+  const drawn = routed(useDrawing());
+  // It follows the lines that are drawn now, unless one of its stops is missing there.
+  const way = useMemo(() => {
+    const [own, present] = [wayOf(visit, traffic, scene, router), wayOf(visit, traffic, drawn.scene, drawn.router)];
+    return present.length === own.length ? present : own;
+  }, [visit, traffic, scene, router, drawn]);
   const path = useMemo(() => routeText(way), [way]);
   if (path === '') return undefined;
 
@@ -82,7 +87,7 @@ function Trips({ played }: { readonly played: PlayedMotion | undefined }): React
     );
   }
 
-  // A trip keeps to the lines of the picture in which it turns.
+  // A trip has the stops of the picture in which it turns.
   return [...visitPlanOf(played.motion)].flatMap(([id, all]) =>
     all
       .filter(({ slot }) => slots.includes(slot))
