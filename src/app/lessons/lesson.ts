@@ -41,7 +41,7 @@ export interface LessonView {
   /** Opens the API explorer with this request in its form. */
   readonly request?: RequestDraft;
   readonly level?: Level;
-  /** A section of the Dashboard view, a picture of the Apps, Network or Scheduling view, or `images` or `virtual-machines` in the Node view. */
+  /** A section of the Dashboard view, a picture of the Apps, Network or Scheduling view, or a section of the Node view. */
   readonly section?: string;
   /** The layers of the Cluster view that are switched on. */
   readonly layers?: readonly ClusterLayer[];

@@ -102,8 +102,8 @@ stops:
       en: Linux namespaces
       zh-CN: Linux 命名空间
     text:
-      en: What keeps them apart, then? A running program is a **process**, and has a number, its **PID**. The kernel gives each container its own view, with **Linux namespaces**. We list the processes that [the site’s helper, shell](#sandbox-container:name=shell), can see.
-      zh-CN: 那靠什么把它们隔开呢？运行中的程序叫**进程**，它的编号叫 **PID**。内核用 **Linux 命名空间**让每个容器只看到机器的一部分。我们来看看[网站的辅助容器 shell](#sandbox-container:name=shell) 能看到哪些进程。
+      en: What keeps them apart, then? With **Linux namespaces**, the kernel gives each container its own files and its own list of running programs, or **processes**. We ask [the site’s helper, shell](#sandbox-container:name=shell), for its list, with the command `ps`. Each process has a number, its **PID**.
+      zh-CN: 那靠什么把它们隔开呢？内核用 **Linux 命名空间**让每个容器都有自己的文件，也有自己的**进程**（运行中的程序）列表。我们用 `ps` 命令看看[网站的辅助容器 shell](#sandbox-container:name=shell) 的列表。每个进程都有一个编号，叫 **PID**。
     aside:
       en: The containers of a pod share one network namespace, which is why they have one IP address. A small helper process, `pause`, holds it open.
       zh-CN: 同一个 Pod 里的容器共用一个网络命名空间，所以只有一个 IP 地址。这个命名空间由辅助进程 `pause` 持有。
@@ -119,8 +119,8 @@ stops:
     view: { name: cluster, layers: [process-ids], without: [lanes], nodeDetails: [] }
     unnamed: all
     says:
-      en: shell sees only its own sleep, as PID 1, and our command ps.
-      zh-CN: shell 只看得到自己的 sleep（PID 1）和我们运行的 ps。
+      en: Besides ps, it sees only its own program `sleep`, and not the site or the blog.
+      zh-CN: 除了 ps 自己，列表里只有它的程序 `sleep`，看不到网站和博客。
     goal:
       ran: { command: ps, output: { matches: 'COMMAND\s+1 +sleep\s+\d+ +ps\s*$' } }
     choices:

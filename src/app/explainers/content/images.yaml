@@ -106,8 +106,8 @@ thumbnail: 2
 stops:
   - name: { en: Build, zh-CN: 构建 }
     text:
-      en: 'Visitors still get one line. To reach every container, your page must be in the image. A **Dockerfile** is [the recipe](#image-dockerfile): `FROM` names an image to start from, and each `COPY` adds files. We **build** it.'
-      zh-CN: 访客看到的还是那一句话。要让每个容器都有你的页面，就得把它放进镜像。**Dockerfile** 就是镜像的[配方](#image-dockerfile)：`FROM` 指定从哪个镜像开始，每条 `COPY` 加入一些文件。我们来**构建**它。
+      en: 'Visitors still get one line. To reach every container, a page must be in the image. A **Dockerfile** is [the recipe](#image-dockerfile): `FROM` names an image to start from, each `COPY` adds files, and the rest says what to run. We **build** it.'
+      zh-CN: 访客看到的还是那一句话。要让每个容器都有页面，就得把它放进镜像。**Dockerfile** 就是镜像的[配方](#image-dockerfile)：`FROM` 指定从哪个镜像开始，每条 `COPY` 加入一些文件，其余两行说明运行什么。我们来**构建**它。
     keywords: [docker build, FROM, COPY, 镜像分层]
     do:
       - run: docker build -t student/site:v1 .
@@ -122,8 +122,8 @@ stops:
 
   - name: { en: 'Push, pull and run', zh-CN: 推送、拉取、运行 }
     text:
-      en: No node has the image yet. We upload, or **push**, it to [a server](#image-registry), the **image registry**, and replace the site’s pod with one on [node-2](#image-node-node-2).
-      zh-CN: 节点上还没有这个镜像。我们把它上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再用 [node-2](#image-node-node-2) 上的新 Pod 换掉网站原来的 Pod。
+      en: So far only Docker has the image. We upload, or **push**, it to [a server](#image-registry), the **image registry**, and replace the site’s pod with one on [node-2](#image-node-node-2).
+      zh-CN: 目前只有 Docker 里有这个镜像。我们把它上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再用 [node-2](#image-node-node-2) 上的新 Pod 换掉网站原来的 Pod。
     aside:
       en: Kubernetes once called Docker, but since version 1.24 it calls a container runtime such as containerd, which runs the same images and keeps its own copies. The layers are read-only, and each container gets a writable layer on top.
       zh-CN: Kubernetes 以前调用的是 Docker，从 1.24 版起改为调用 containerd 等容器运行时：镜像仍然通用，但各存各的。镜像的各层都是只读的，每个容器在最上面另有一个可写层。
@@ -138,8 +138,8 @@ stops:
     view: *images
     subject: [imagesOn:node-2]
     says:
-      en: node-2 downloaded, or pulled, the layers. Visitors get your page.
-      zh-CN: node-2 下载（拉取）了各层，访客看到了你的页面。
+      en: node-2 downloaded, or pulled, the layers. Visitors get the new page.
+      zh-CN: node-2 下载（拉取）了各层，访客看到了新页面。
     goal:
       traffic: { service: site, page: { contains: Open } }
     choices:

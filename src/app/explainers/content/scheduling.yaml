@@ -213,7 +213,7 @@ stops:
       ask: { en: make node-2 win., zh-CN: 让 node-2 胜出。 }
       seen: { node: node-2 }
       parts:
-        node: { en: 'node-2 wins, now $SEEN(node)', zh-CN: 'node-2 胜出，现在是 $SEEN(node)' }
+        node: { en: node-2 wins, zh-CN: node-2 胜出 }
       solution: { cpu: 2, strategy: MostAllocated }
 
   - name: { en: A huge pod, zh-CN: 一个超大的 Pod }

@@ -154,7 +154,7 @@ export default {
     freeCpu: '{{percent}}% of CPU left free',
     freeCpuBrief: '{{percent}}% CPU free',
     freeWithDefaults: 'about {{percent}}% left free',
-    full: '{{percent}}% full',
+    full: 'CPU and memory {{percent}}% full',
     moreEven: 'CPU and memory {{percent}}% more even',
     asEven: 'CPU and memory stay as even',
     lessEven: 'CPU and memory {{percent}}% less even',

@@ -153,7 +153,7 @@ export default {
     freeCpu: 'CPU 还剩 {{percent}}%',
     freeCpuBrief: 'CPU 剩 {{percent}}%',
     freeWithDefaults: '约剩 {{percent}}% 空闲',
-    full: '将占用 {{percent}}%',
+    full: 'CPU 和内存平均占用 {{percent}}%',
     moreEven: 'CPU 与内存差距缩小 {{percent}}%',
     asEven: 'CPU 与内存差距不变',
     lessEven: 'CPU 与内存差距拉大 {{percent}}%',

@@ -23,9 +23,43 @@ files:
 
 setup:
   - apply: concert.yaml
-  - run: kubectl create deployment posters --image=nginx:1.27
-  - run: kubectl create deployment tickets --image=nginx:1.27
-  - run: kubectl set env deployment posters tickets --from=configmap/concert
+  - run: kubectl apply -f programs.yaml
+    files:
+      - name: programs.yaml
+        text: |
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: posters
+          spec:
+            selector:
+              matchLabels: {app: posters}
+            template:
+              metadata:
+                labels: {app: posters}
+              spec:
+                containers:
+                  - name: posters
+                    image: nginx:1.27
+                    envFrom:
+                      - configMapRef: {name: concert}
+          ---
+          apiVersion: apps/v1
+          kind: Deployment
+          metadata:
+            name: tickets
+          spec:
+            selector:
+              matchLabels: {app: tickets}
+            template:
+              metadata:
+                labels: {app: tickets}
+              spec:
+                containers:
+                  - name: tickets
+                    image: nginx:1.27
+                    envFrom:
+                      - configMapRef: {name: concert}
 
 tasks:
   - ask:

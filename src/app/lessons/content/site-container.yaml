@@ -7,7 +7,7 @@ about:
   zh-CN: 给网站写一个页面，放进容器里试一试。
 site: service
 cluster: { behaviorVersion: 12, nodes: 2 }
-view: cluster
+view: { name: node, section: docker, select: nodes//node-1 }
 quiet: true
 componentNames: false
 nodeDetails: []
@@ -27,8 +27,8 @@ tasks:
       en: One line is not a page
       zh-CN: 一句话还算不上网页
     ask:
-      en: 'A page needs a web server. Try nginx in Docker, away from your visitors. `-p` leads port 8080 to the container’s port 80: `docker run -d --name try -p 8080:80 nginx:1.27` Then look: `open http://localhost:8080`'
-      zh-CN: 网页需要 Web 服务器。先不惊动访客，在 Docker 里试试 nginx。`-p` 把 8080 端口接到容器的 80 端口：`docker run -d --name try -p 8080:80 nginx:1.27` 然后看一看：`open http://localhost:8080`
+      en: "A page needs a web server. Try nginx in Docker first. `-d` runs it in the background, and `-p` leads port 8080 to its port 80.\n\n`docker run -d --name try -p 8080:80 nginx:1.27`\n\nThen look: `open http://localhost:8080`"
+      zh-CN: "网页需要 Web 服务器。先在 Docker 里试试 nginx。`-d` 让它在后台运行，`-p` 把 8080 端口接到它的 80 端口。\n\n`docker run -d --name try -p 8080:80 nginx:1.27`\n\n然后看一看：`open http://localhost:8080`"
     wanted:
       en: nginx answers on port 8080.
       zh-CN: nginx 在 8080 端口应答。
@@ -56,6 +56,9 @@ tasks:
       - &look { visit: 'http://localhost:8080/' }
     nearMisses:
       - actions: [{ run: 'docker run -d --name try nginx:1.27' }, *look]
+    learned:
+      en: That is the page in nginx’s image.
+      zh-CN: 这是 nginx 镜像自带的页面。
 
   - title:
       en: Make it yours
@@ -78,10 +81,11 @@ tasks:
     goal:
       - &served { output: { of: 'curl -s localhost:8080', contains: $PRICE } }
       - not: &unchanged
-          output: { of: 'curl -s localhost:8080', matches: '^<meta charset="utf-8">\n<h1>.*</h1>\n<p>Today: \$PRICE</p>\s*$' }
+          output: { of: 'curl -s localhost:8080', matches: &template '^<meta charset="utf-8">\n<h1>.*</h1>\n<p>Today: \$PRICE</p>\s*$' }
       - any:
-          - visited: { url: ':8080', page: { contains: $PRICE } }
-          - ran: { command: 'curl .*:8080', output: { contains: $PRICE } }
+          - - visited: { url: ':8080', page: { contains: $PRICE } }
+            - not: { visited: { url: ':8080', page: { matches: *template } } }
+          - ran: { command: 'curl .*:8080', since: docker cp, output: { contains: $PRICE } }
     hints:
       - when: *unchanged
         text:
@@ -181,6 +185,7 @@ tasks:
           en: It has your page
           zh-CN: 它显示你的页面
         entries: [1]
+        goal: { ran: { command: 'docker .*run', exitCode: 0 } }
     goal: [*served]
     hints:
       - text:
@@ -192,6 +197,9 @@ tasks:
     solution: [*start, *copy]
     nearMisses:
       - actions: [*start]
+    learned:
+      en: It is back, by hand.
+      zh-CN: 找回来了，不过靠的是手工。
 
 debrief:
   en: A container’s files are its own, and go with it. Kubernetes replaces containers all the time, so your page needs a better home.

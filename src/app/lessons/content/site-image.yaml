@@ -31,8 +31,8 @@ tasks:
       en: Your page must reach every node
       zh-CN: 让每个节点都拿到你的页面
     ask:
-      en: "This `Dockerfile` packs a script that fills in the price and starts nginx. Add a line that copies `index.html` too.\n\nBuild: `$ docker build -t student/site:v0 .`\n\nUpload: `$ docker push student/site:v0`"
-      zh-CN: "这份 `Dockerfile` 打包了一个脚本，它先填上价格，再启动 nginx。请加一行，把 `index.html` 也复制进去。\n\n构建：`$ docker build -t student/site:v0 .`\n\n上传：`$ docker push student/site:v0`"
+      en: "`start.sh` fills in the price and starts nginx. It expects your page beside it, in `/`. Add a line to the `Dockerfile` that copies `index.html` there.\n\nBuild this folder, the dot: `$ docker build -t student/site:v0 .`\n\nUpload: `$ docker push student/site:v0`"
+      zh-CN: "`start.sh` 先填上价格，再启动 nginx。它要求页面和自己一样放在 `/` 下。请在 `Dockerfile` 里加一行，把 `index.html` 复制到那里。\n\n构建当前文件夹（末尾的点）：`$ docker build -t student/site:v0 .`\n\n上传：`$ docker push student/site:v0`"
     wanted:
       en: The registry has `student/site:v0`, with your page in it.
       zh-CN: 镜像仓库里有 `student/site:v0`，其中带着你的页面。
@@ -40,19 +40,20 @@ tasks:
       - text:
           en: Build it with your page
           zh-CN: 带上页面构建
-        entries: [1]
+        entries: [1, 2]
       - text:
           en: Push it
           zh-CN: 推送
-        entries: [2]
+        entries: [3]
     goal:
+      - ran: { command: 'docker .*build.*student/site:v0', exitCode: 0 }
       - &packed { output: { of: 'docker run --rm --entrypoint cat student/site:v0 /index.html', contains: PRICE, exitCode: 0 } }
       - ran: { command: 'docker .*push .*student/site:v0', since: 'docker .*build', exitCode: 0 }
     hints:
       - when: [{ output: { of: 'docker image inspect student/site:v0', exitCode: 0 } }, { not: *packed }]
         text:
-          en: This image has no `/index.html`. Add `COPY index.html /` to the Dockerfile, and build again.
-          zh-CN: 这个镜像里没有 `/index.html`。在 Dockerfile 里加上 `COPY index.html /`，再构建一次。
+          en: '`start.sh` reads `/index.html`, which this image lacks. Write `COPY index.html /` in the Dockerfile, and build again.'
+          zh-CN: '`start.sh` 读的是 `/index.html`，这个镜像里却没有。在 Dockerfile 里写上 `COPY index.html /`，再构建一次。'
       - text:
           en: The new last line is `COPY index.html /`
           zh-CN: 在最后加一行 `COPY index.html /`
@@ -62,6 +63,9 @@ tasks:
       - &pushFirst { run: 'docker push student/site:v0' }
     nearMisses:
       - actions: [{ run: 'docker build -t student/site:v0 .' }, *pushFirst]
+    learned:
+      en: Any node can pull it now.
+      zh-CN: 现在每个节点都能拉取它了。
 
   - title:
       en: Go live

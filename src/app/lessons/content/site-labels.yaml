@@ -137,6 +137,9 @@ tasks:
       - actions: { apply: site.yaml, set: { Service/site: { spec.selector.env: production } } }
       - actions: { run: kubectl delete pods -l env=test }
       - actions: { run: kubectl delete deployment draft }
+    learned:
+      en: They are all yours again.
+      zh-CN: 访客又都是你的了。
 
   - title:
       en: Now the testers are lost
@@ -174,6 +177,9 @@ tasks:
     nearMisses:
       - actions: { apply: preview.yaml }
       - actions: { apply: preview.yaml, set: { Service/preview: { spec.selector: { env: test } } } }
+    learned:
+      en: Two labels together pick `draft` alone.
+      zh-CN: 两个标签合在一起，就只选中 `draft`。
 
 debrief:
   en: A Service takes every pod that has its labels, whoever made it. Ask for enough labels to get only yours.

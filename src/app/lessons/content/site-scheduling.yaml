@@ -46,8 +46,8 @@ tasks:
       en: The neighbours are moving in
       zh-CN: 邻居们要搬进来了
     ask:
-      en: "Your site has reserved nothing. Reserve 0.4 CPU for each pod, written `400m`. In `site.yaml`, add this below `image`, at the same depth:\n\n`resources: {requests: {cpu: 400m}}`"
-      zh-CN: "你的网站还没有预留任何资源。给每个 Pod 预留 0.4 个 CPU，写作 `400m`。在 `site.yaml` 里，把这一行加在 `image` 下面并对齐：\n\n`resources: {requests: {cpu: 400m}}`"
+      en: "On these small nodes your site has two pods, and no room of its own. Reserve 0.4 CPU for each pod, written `400m`. In `site.yaml`, add this below `image`, at the same depth:\n\n```\nresources:\n  requests:\n    cpu: 400m\n```"
+      zh-CN: "这些节点很小，你的网站只有两个 Pod，还没有预留任何资源。给每个 Pod 预留 0.4 个 CPU，写作 `400m`。在 `site.yaml` 里，把这几行加在 `image` 下面并对齐：\n\n```\nresources:\n  requests:\n    cpu: 400m\n```"
     wanted:
       en: Two pods of your site each reserve `400m`.
       zh-CN: 网站的两个 Pod 各预留 `400m`。

@@ -25,8 +25,8 @@ tasks:
       en: No build for a new price
       zh-CN: 调价不必再构建
     ask:
-      en: "`site.yaml` now ends with a ConfigMap. To make its keys your container’s variables, add this below `image`, at the same depth:\n\n`envFrom: [{configMapRef: {name: site}}]`"
-      zh-CN: "`site.yaml` 的末尾多了一个 ConfigMap。要把它的键变成容器的环境变量，请把这一行加在 `image` 下面并对齐：\n\n`envFrom: [{configMapRef: {name: site}}]`"
+      en: "`site.yaml` now ends with a ConfigMap. To make its keys your container’s variables, add this below `image`, at the same depth:\n\n```\nenvFrom:\n  - configMapRef:\n      name: site\n```"
+      zh-CN: "`site.yaml` 的末尾多了一个 ConfigMap。要把它的键变成容器的环境变量，请把这几行加在 `image` 下面并对齐：\n\n```\nenvFrom:\n  - configMapRef:\n      name: site\n```"
     wanted:
       en: Every visitor sees the ConfigMap’s price, 15.
       zh-CN: 每位访客都看到 ConfigMap 里的价格 15。

@@ -61,6 +61,7 @@ const view = z
           'monitoring',
           'logs',
           'images',
+          'docker',
           'virtual-machines',
           'objects',
           'settings',

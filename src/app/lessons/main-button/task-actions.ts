@@ -46,10 +46,20 @@ function isQuoteOf({ action }: Quote, act: Act): boolean {
   return 'command' in act && act.command.startsWith('curl ') && act.command.endsWith(action.url.replace(/^https?:\/\//, ''));
 }
 
-/** Whether a button may run a command that reads the editor's files. Helm's flags may be the exercise, unless the text has them. */
+/** Whether the student has to write a file for one of a task's commands. */
+const writesForCommand = (task: Task): boolean =>
+  task.kind === 'deed' && task.solution.some((act) => 'command' in act && (act.files ?? act.appended) !== undefined);
+
+/**
+ * Whether a button may run a command that reads the editor's files. Unless the text has the command, Helm's flags may be the exercise, and
+ * so may an image's name if there is no file to write.
+ */
 export function canOffer(command: string, task: Task): boolean {
   const kind = fileCommandOf(command)?.kind;
-  return kind === 'build' || kind === 'kustomize' || (kind !== undefined && quotesIn(task).some((quote) => isQuoteOf(quote, { command })));
+  if (kind === undefined) return false;
+
+  const isQuoted = quotesIn(task).some((quote) => isQuoteOf(quote, { command }));
+  return isQuoted || kind === 'kustomize' || (kind === 'build' && writesForCommand(task));
 }
 
 /** Returns the names of the files that an action sends with another text than the lesson's. */

@@ -1,4 +1,4 @@
-same: id title view quiet nodeDetails
+same: id title quiet nodeDetails
 variables:
   POD:
     - draft-b
@@ -18,6 +18,7 @@ about:
 cluster:
   behaviorVersion: 11
   nodes: 1
+view: cluster
 files:
   - name: site.yaml
     text: |
