@@ -13,7 +13,7 @@ const LEAVE_SEAT: UserInput = { type: 'seat', action: { type: 'leave' } };
 const PLAIN_CLUSTER: ChapterScene = { view: 'cluster', without: ['lanes'], cause: { kind: 'none' }, plays: [] };
 
 /** A longer excerpt of a file would take the picture's room, and could not be read from the back. */
-const QUOTED_LINES_MAX = 2;
+const QUOTED_LINES_MAX = 1;
 
 /** A caption is shown only where its step has a goal. */
 const HAS_NODES: Goal = { objects: { kind: 'nodes', count: { min: 1 } } };

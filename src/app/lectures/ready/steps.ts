@@ -48,6 +48,11 @@ const CONTROLLER_SEAT: ClassSeat = {
   returnName: { en: 'Now the real controller does it', 'zh-CN': '再看真正的控制器怎么做' },
 };
 
+const REFUSED_ZONE: StepChange = {
+  scene: { lastStep: 2 },
+  says: { en: 'zone-b is already one ahead, so the copy must go to zone-a.', 'zh-CN': 'zone-b 已经多出一个，所以副本只能去 zone-a。' },
+};
+
 const NODE_PORT: StepChange = {
   question: {
     en: 'With the type NodePort, we call node-1, which has no site. What happens?',
@@ -121,13 +126,13 @@ export const SELECTIONS: Selections = {
   scheduling: {
     scheduling: { steps: [1, 2, 3] },
     affinity: { steps: [1, 4], scene: { ...APPLICATION, layers: ['labels'] } },
-    spread: { steps: [1, 5], scene: APPLICATION, changes: { 1: { scene: { lastStep: 2 } } } },
+    spread: { steps: [1, 5], scene: APPLICATION, changes: { 1: REFUSED_ZONE } },
     taints: { steps: [1, 2, 3, 4], scene: APPLICATION },
     pending: { steps: [1, 2, 4], scene: APPLICATION },
     preemption: { steps: [1, 2, 3, 4], changes: { opening: { scene: { view: 'scheduling', section: 'board' } } } },
   },
   traffic: {
-    labels: { steps: [1, 2, 3, 4], scene: { ...APPLICATION, ...NO_CAUSE.scene } },
+    labels: { steps: [1, 2, 3, 4], scene: NO_CAUSE.scene, changes: { 2: { scene: APPLICATION }, 4: { scene: APPLICATION } } },
     dns: { steps: [1, 3, 4], scene: APPLICATION },
     'service-types': { steps: [1, 2, 3], scene: APPLICATION, changes: { 2: NODE_PORT } },
     ingress: { steps: [1, 2, 3, 4], scene: APPLICATION },
@@ -167,7 +172,16 @@ export const SELECTIONS: Selections = {
     volumes: {
       steps: [1, 2, 3, 4],
       scene: CLOSED_PODS,
-      changes: { 1: LOST_REVIEW, 3: named('The pod uses the claim, and Ann writes again', 'Pod 用上 PVC，Ann 重写评价') },
+      changes: {
+        1: LOST_REVIEW,
+        3: named('The pod uses the claim, and Ann writes again', 'Pod 用上 PVC，Ann 重写评价'),
+        4: {
+          question: {
+            en: 'A new pod on node-2 uses the same claim. What does it find?',
+            'zh-CN': 'node-2 上的新 Pod 接着用这个 PVC，会看到什么？',
+          },
+        },
+      },
     },
   },
 };
