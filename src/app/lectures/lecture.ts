@@ -48,7 +48,7 @@ export const readyLecture = (readyId: ReadyLectureId): Lecture => ({ readyId, en
 export const presentedStops = ({ stops }: Pick<Explainer, 'stops'>): readonly Stop[] =>
   stops.filter(({ text, isDeeper }) => text && !isDeeper);
 
-const MINUTES = { step: 1, question: 1.5, slide: 1 };
+const MINUTES = { step: 1, question: 1.5, slide: 1, seat: 3 };
 
 /** Estimates the time of a demo in class. By default its only slide is its summary. */
 export function minutesOf(steps: number, questions: number, slides = 1): number {
@@ -57,5 +57,6 @@ export function minutesOf(steps: number, questions: number, slides = 1): number 
 
 export function minutesOfDemo(explainer: Pick<Explainer, 'stops'>, slides?: number): number {
   const stops = presentedStops(explainer);
-  return minutesOf(stops.length, stops.filter(({ poll }) => poll).length, slides);
+  const hasSeat = stops.some(({ branches: [{ inputs }] }) => inputs.some(({ type }) => type === 'seat'));
+  return minutesOf(stops.length, stops.filter(({ poll }) => poll).length, slides) + (hasSeat ? MINUTES.seat : 0);
 }

@@ -151,8 +151,9 @@ export function upcomingInputIndex(): number | undefined {
  */
 export function protectDemo(change: 'read' | 'write' | 'undo'): void {
   const { demo, stop, isTryingKnobs } = useDemo.getState();
-  // A command makes an ordinary detour of a try with knobs.
-  if (isTryingKnobs) setTryingKnobs(false);
+  // A command makes an ordinary detour of a try with knobs. A move in a lecture's seat stays a try.
+  const isSeated = useWorld.getState().model.facts.seat?.isLeft === false;
+  if (isTryingKnobs && !isSeated) setTryingKnobs(false);
 
   const { info, generation } = useCluster.getState();
   if (demo.prepared || info?.lesson || (demo.marks.length === 0 && !stop)) return;

@@ -37,9 +37,10 @@ files:
       metadata:
         name: site
       spec:
+        type: NodePort
         clusterIP: 10.96.0.80
         selector: {app: site}
-        ports: [{port: 80, targetPort: 5678}]
+        ports: [{port: 80, targetPort: 5678, nodePort: 30080}]
 setup:
   - apply: site.yaml
   - run: kubectl run client --image=busybox:1.36 -- sleep infinity
@@ -71,11 +72,11 @@ stops:
 
   - name: { en: The full name, zh-CN: 完整的名字 }
     text:
-      en: Why was one word enough? The kubelet gives each pod a list of **search domains**, endings that are tried in turn. We print [that list](#chapter-output), and then look up the short name. Watch which name reaches [DNS](#cluster-dns).
-      zh-CN: 为什么只写一个词就够了？kubelet 给每个 Pod 配好了一串**搜索域**，即解析时依次尝试的后缀。我们先看看[这串后缀](#chapter-output)，再查询短名字。留意送到 [DNS](#cluster-dns) 的是什么名字。
+      en: Why was one word enough? Watch the name grow on its way to [DNS](#cluster-dns). The pod adds an ending, a **search domain**. Afterwards we print [the pod’s list of such endings](#chapter-output), which are tried in turn.
+      zh-CN: 为什么只写一个词就够了？看，名字在去往 [DNS](#cluster-dns) 的路上变长了：Pod 给它补上了一个后缀，叫**搜索域**。查完之后，我们再看看 [Pod 里的后缀列表](#chapter-output)，解析时会依次尝试。
     keywords: [resolv.conf, FQDN, svc.cluster.local, 搜索域]
     do:
-      - run: kubectl exec client -- sh -c 'grep search /etc/resolv.conf; nslookup site >/dev/null'
+      - run: kubectl exec client -- sh -c 'nslookup site >/dev/null; grep search /etc/resolv.conf'
     view: *cluster
     output: true
     subject: *dns

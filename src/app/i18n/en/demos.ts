@@ -33,7 +33,8 @@ export default {
       traffic: { title: 'Traffic', about: 'Labels, names, the ways in from outside, and probes.' },
       running: { title: 'Running a site', about: 'Updates, settings, crashes and storage.' },
     },
-    words: 'Our site says:',
+    words: 'What shall our site say?',
+    scan: 'Scan the code to open these lessons.',
     demosHeading: 'Demos',
     tickHint:
       'Choose a demo to present it, or tick several for a lecture of your own. Your own demos and sheets are listed here once they have a title.',
@@ -71,7 +72,7 @@ export default {
       deeper: 'Behind Go deeper (G): {{names}}',
       name: 'Name:',
       because: 'Because:',
-      ownWords: 'In your own words:',
+      ownWords: 'In one sentence, this part showed that',
     },
   },
   own: { title: 'Your own demo', explain: 'Every action you take becomes a chapter. Add names, notes and questions, then share the link.' },

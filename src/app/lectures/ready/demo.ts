@@ -4,13 +4,12 @@ import { inEachLanguage } from '#app/i18n/in-each-language.ts';
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import { type ChapterScene, type UserInput, isQuiet } from '#protocol/index.ts';
 import { READY_LECTURES, type ReadyLectureId } from '../lecture.ts';
-import { type ClassSeat, SELECTIONS, type Selection, type StepChange } from './steps.ts';
+import { type ClassSeat, PLAIN_CLUSTER, type Selection, type StepChange } from './selection.ts';
+import { SELECTIONS } from './steps.ts';
 import { partTexts } from './text.ts';
 
 const TAKE_SEAT: UserInput = { type: 'seat', action: { type: 'take', parts: ['controller'] } };
 const LEAVE_SEAT: UserInput = { type: 'seat', action: { type: 'leave' } };
-
-const PLAIN_CLUSTER: ChapterScene = { view: 'cluster', without: ['lanes'], cause: { kind: 'none' }, plays: [] };
 
 /** A longer excerpt of a file would take the picture's room, and could not be read from the back. */
 const QUOTED_LINES_MAX = 1;
@@ -38,7 +37,7 @@ function withChange(scene: ChapterScene, change: ChapterScene = {}): ChapterScen
 }
 
 function sceneOf(own: ChapterScene, step: number | 'opening', { scene, changes }: Selection): ChapterScene {
-  return withChange(own.view === 'cluster' ? withChange(own, scene) : own, changes?.[step]?.scene);
+  return withChange(withChange(own, scene), changes?.[step]?.scene);
 }
 
 function pollOf({ poll: own }: Stop, { poll = own, question }: StepChange): Poll | undefined {
@@ -47,7 +46,8 @@ function pollOf({ poll: own }: Stop, { poll = own, question }: StepChange): Poll
 
 function asChosen(stop: Stop, step: number, selection: Selection): readonly Stop[] {
   const change = selection.changes?.[step] ?? {};
-  const [branch, ...choices] = stop.branches;
+  const branch = stop.branches[change.choice ?? 0] ?? stop.branches[0];
+  const choices = stop.branches.filter((each) => each !== branch);
   const { says = branch.says, goal = branch.goal, subject = branch.subject, seat } = change;
   const lines = (branch.lines?.split('\n').length ?? 0) <= QUOTED_LINES_MAX ? branch.lines : undefined;
 
@@ -99,6 +99,6 @@ export function lectureDemo(id: ReadyLectureId, index: number, explainer: Explai
   const selection = selections[explainer.id];
   if (!selection || READY_LECTURES[id][index] !== explainer.id) throw new Error(`${explainer.id} is not part ${index + 1} of ${id}`);
 
-  const opening = openingStop(id, index, sceneOf(PLAIN_CLUSTER, 'opening', selection));
+  const opening = openingStop(id, index, sceneOf({ ...PLAIN_CLUSTER, plays: [] }, 'opening', selection));
   return { ...explainer, stops: [...(opening ? [opening] : []), ...chosenStops(explainer, selection)] };
 }

@@ -21,10 +21,10 @@ describe.each(READY_LECTURE_IDS)('the lecture %s', (id) => {
     expect(parts.at(-1)?.after.at(-1)).toMatch(/^## .+[?？]\n/);
 
     for (const { before, after } of parts) {
-      expect(before.at(-1)).toMatch(/^# /);
+      expect(before[0]).toMatch(/^# /);
       expect(after).not.toEqual([]);
     }
-    for (const lines of parts.flatMap(({ after }) => after.map(linesOf))) {
+    for (const lines of parts.map(({ after }) => linesOf(after.at(-1) ?? ''))) {
       expect(lines.length).toBeLessThanOrEqual(3);
       expect(lines.filter((line) => line.replaceAll(/^- |[*`]/g, '').length > LINE_LENGTH_MAX[language])).toEqual([]);
     }

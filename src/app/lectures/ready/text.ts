@@ -1,12 +1,12 @@
 // The Markdown of the ready lectures. Its sections are slides, except those that mark the place of a demo.
 //
-//     ## A node of their own        the last slide before a demo leads into it
+//     # A node of their own         a slide with a first-level heading begins a part
 //     ---
 //     <!-- demo: taints -->         the demo
 //     ## A new cluster              the heading and the caption of its first screen, if it has one of its own
 //     Each node runs a copy.
 //     ---
-//     ## In short                   the other slides follow the demo before them
+//     ## In short                   further slides belong to the part, before or after its demo
 import type { Language } from '#app/i18n/index.ts';
 import type { ReadyLectureId } from '../lecture.ts';
 
@@ -26,14 +26,15 @@ export interface PartText {
 export function partTexts(id: ReadyLectureId, language: Language): readonly PartText[] {
   const sections = (FILES[`./${id}.${language}.md`] ?? '').split(SEPARATOR).map((section) => section.trim());
   const places = sections.flatMap((section, index) => (DEMO_SECTION.test(section) ? index : []));
+  const startOf = (place: number): number => sections.findLastIndex((section, index) => index < place && section.startsWith('# '));
+  const starts = places.map((place, index) => (index === 0 ? 0 : startOf(place)));
 
   return places.map((place, index) => {
     const [, demoId = '', name, says] = DEMO_SECTION.exec(sections[place] ?? '') ?? [];
-    const nextPlace = places[index + 1];
     return {
       demoId,
-      before: sections.slice(index === 0 ? 0 : place - 1, place),
-      after: sections.slice(place + 1, nextPlace === undefined ? undefined : nextPlace - 1),
+      before: sections.slice(starts[index], place),
+      after: sections.slice(place + 1, starts[index + 1]),
       opening: name === undefined || says === undefined ? undefined : { name, says },
     };
   });

@@ -139,14 +139,16 @@ function transitLegs(leg: CallLeg, transit: NonNullable<Arrival['transit']>, t: 
 }
 
 /** Returns the legs between the stops of a route. */
-function routeLegs(stops: readonly Stop[], { layers }: ClusterScene, words: CallWords): Pick<Call, 'legs' | 'bridges'> {
+function routeLegs(stops: readonly Stop[], { layers, backRowPx }: ClusterScene, words: CallWords): Pick<Call, 'legs' | 'bridges'> {
+  // A slide names a Service's choice of a pod and a port only if it is about addresses.
+  const namesChoice = backRowPx === undefined || layers.has('addresses');
   const pieces = stops.slice(1).map((to, index) => {
     const from = stops[index] ?? to;
     const { arrival = {} } = to;
     const leg = {
       from: from.id,
       to: to.id,
-      words: legWords(from, to, words.t),
+      words: from.type === 'service' && !namesChoice ? [] : legWords(from, to, words.t),
       policy: policyOf(arrival, words),
       carries: carriedBetween(from, to),
     };

@@ -18,12 +18,16 @@ export function shownValue({ source, value, state }: SettingCopy): string {
 }
 
 /** Writes a pod's copies as `PRICE=10`. Those that differ from their source, or have just changed, come first. */
-export function copyWords(groups: readonly CopyGroup[]): readonly Text[] {
+export function copyWords(groups: readonly CopyGroup[], isSlide = false): readonly Text[] {
   const copies = groups.flatMap((group) => group.copies).filter((copy) => shownValue(copy) !== '');
   const isNotable = ({ state }: SettingCopy): number => Number(state !== 'current');
   const shown = copies.toSorted((a, b) => isNotable(b) - isNotable(a)).slice(0, COPIES_BELOW_POD_MAX);
 
-  return shown.flatMap((copy) =>
-    textOf('share', [`${copy.name}=${shownValue(copy)}`, shownValue(copy)], { tone: COPY_TONES[copy.state], testId: `copy-${copy.name}` }),
+  // On a slide, the first copy is as large and as sure of its room as a state.
+  return shown.flatMap((copy, index) =>
+    textOf(isSlide && index === 0 ? 'state' : 'share', [`${copy.name}=${shownValue(copy)}`, shownValue(copy)], {
+      tone: COPY_TONES[copy.state],
+      testId: `copy-${copy.name}`,
+    }),
   );
 }

@@ -167,7 +167,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     ...textOf('wait', wait),
     ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
     ...textOf('share', loadText(tile, scene, t)),
-    ...copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key)),
+    ...copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key), scene.backRowPx !== undefined),
     ...textsOf('fact', layerFacts(tile, scene, t)),
     ...containerTexts(tile, t),
     ...textsOf('note', [isOwnerless && look !== 'ghost' && t('pod.noOwner'), ...podNotes(tile, scene, t), believed]),

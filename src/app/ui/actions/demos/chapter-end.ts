@@ -37,7 +37,9 @@ function walkedSteps(chapters: readonly Chapter[], chapter: Chapter): number {
 
   const earlier = chapters.slice(0, chapters.indexOf(chapter)).map(({ mark }) => mark);
   const decisions = earlier.filter(({ view, section, deeper }) => view === 'scheduling' && section !== 'board' && !deeper);
-  return Math.max(0, ...decisions.map(({ lastStep }) => lastStep ?? Infinity));
+  // A lecture's slide has introduced the pod, which is all that the first step does.
+  const least = useLecture.getState().lecture?.readyId === undefined ? 0 : 1;
+  return Math.max(least, ...decisions.map(({ lastStep }) => lastStep ?? Infinity));
 }
 
 /** Finds a pod's latest decision or, without a pod, the latest of all. */

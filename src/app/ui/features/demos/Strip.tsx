@@ -108,6 +108,7 @@ export function Strip({
   const shownPhase = slide ? 'slide' : phase;
   const hasPrevious = buttons.hasPrevious || index > 0 || (slide?.index ?? 0) > 0;
   useRootFlag('data-joining', isJoining);
+  useRootFlag('data-ready-lecture', lecture?.readyId !== undefined);
   useRootFlag('data-demo-opening', chapter === 0);
   return (
     <section

@@ -28,11 +28,12 @@ export function LectureEnd({ lecture }: { readonly lecture: Lecture }): React.JS
                   <li key={id}>{demoText(title)}</li>
                 ))}
               </ol>
-              <a href={link} target="_blank" rel="noreferrer" data-testid="lecture-lessons-link">
+              {!isOnDisk && <strong>{t('lecture.scan')}</strong>}
+              <a href={link} target="_blank" rel="noreferrer" data-auto-hide={!isOnDisk || undefined} data-testid="lecture-lessons-link">
                 {isOnDisk ? t('lecture.afterwards') : link}
               </a>
-              {isLocalLink(link) && <p>{t('lecture.local')}</p>}
-              <Button look="outlined" data-testid="lecture-leave" onClick={() => void leaveLecture()}>
+              {isLocalLink(link) && <p data-auto-hide>{t('lecture.local')}</p>}
+              <Button look="outlined" data-auto-hide data-testid="lecture-leave" onClick={() => void leaveLecture()}>
                 {t('lecture.leave')}
               </Button>
             </div>

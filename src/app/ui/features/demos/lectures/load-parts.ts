@@ -10,7 +10,7 @@ import { type Part, ownPart, readyPart } from './parts.ts';
 /** Example: "- **Filter**: which?\n- **Score**: best?" becomes "Filter: which? Score: best?". */
 export const inOneLine = (markdown: string): string =>
   markdown
-    .replaceAll(/^[->] |\*\*|`/gm, '')
+    .replaceAll(/^[->] |^```\w*|^\| ---.*|\*\*|`/gm, '')
     .replaceAll(/\s+/g, ' ')
     .trim();
 
@@ -20,11 +20,11 @@ const wordsOf = (slides: readonly LectureSlide[]): string =>
 /** A ready lecture names each part by the slide that leads into it. The demo's own question could give a vote away. */
 function partOf(lecture: Lecture, index: number, explainer: Explainer): Part {
   const [before, after] = [slidesOf(lecture, index, 'before'), slidesOf(lecture, index, 'after')];
-  const title = before.at(-1)?.title;
+  const title = before[index === 0 ? 1 : 0]?.title;
   if (title === undefined) return readyPart(explainer);
 
   const minutes = minutesOfDemo(explainer, before.length + after.length);
-  return { ...readyPart(explainer), title, minutes, leadIn: wordsOf(before), summary: wordsOf(after) };
+  return { ...readyPart(explainer), title, minutes, leadIn: wordsOf(before), summary: wordsOf(after.slice(-1)) };
 }
 
 async function loadPart(lecture: Lecture, index: number, cluster?: ClusterDriver): Promise<Part> {

@@ -16,7 +16,6 @@ import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { type SlidePlace, changeLecture, forgetLecture, useLecture } from '#app/lectures/state.ts';
 import { currentMode } from '#app/state/mode.ts';
 import type { SharedStop } from '#app/state/saved-demo.ts';
-import { isInSeat } from '#app/state/seat.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { worker } from '#app/state/world.ts';
@@ -189,12 +188,8 @@ async function moveFromSlide(lecture: Lecture, slide: SlidePlace, direction: Dir
 }
 
 async function moveFromStop(lecture: Lecture, index: number, direction: Direction): Promise<void> {
-  const wasOnDetour = useDemo.getState().demo.prepared !== undefined;
   const hasMoved = await hasStopWithin(direction);
   if (hasMoved) await moveWithin(direction);
-
-  // The class's moves in a seat are a detour. It ends in the seat again, where the class has had its turn.
-  if (direction === 'next' && wasOnDetour && isInSeat(useWorld.getState().model)) await moveWithin(direction);
 
   const slide = firstSlide(lecture, index, direction === 'next' ? 'after' : 'before', direction);
   const hasLeftDemo = !hasMoved || (direction === 'previous' && currentCursor().index < 0);

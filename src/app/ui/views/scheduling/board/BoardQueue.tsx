@@ -24,6 +24,8 @@ export function BoardQueue({ entries, shown, width }: Props): React.JSX.Element 
   const { t } = useTranslation('board');
   const words = useWords();
   const isSlide = useViewRules((rules) => rules.isSlide);
+  // Under a question, the reason of a wait would be a part of the answer.
+  const isAsking = useViewRules((rules) => rules.isAsking);
   const drawn = entries.slice(0, Math.max(1, Math.floor((width - FIXED_WIDTH) / ENTRY_WIDTH)));
 
   function noteOf({ pod, wokenBy }: QueueEntry, own: MoveEvent | undefined): string {
@@ -48,7 +50,7 @@ export function BoardQueue({ entries, shown, width }: Props): React.JSX.Element 
           <div key={place} className={styles['entry']}>
             {entries.length > 1 && <b>{place + 1}</b>}
             <PodTile pod={pod} />
-            {(place === 0 || own || !isSlide) && <Note title={note}>{note}</Note>}
+            {(place === 0 || own || !isSlide) && !isAsking && <Note title={note}>{note}</Note>}
           </div>
         );
       })}
