@@ -6,7 +6,7 @@ import { type ActionTask, type Choice, type Lesson, type Task, filesAfter, files
 import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
 import type { FileText, UserInput } from '#protocol/index.ts';
 import { expect } from './support.ts';
-import { moved, writeFile } from './world.ts';
+import { writeFile } from './world.ts';
 
 const LINES_MIN = 15;
 /** A task's events may take minutes of the cluster's time. */
@@ -93,8 +93,11 @@ export class Student {
     await this.press('lesson-submit');
   }
 
-  private async write({ text }: FileText): Promise<void> {
-    await this.expectMain('lesson-open-file', 'apply', 'build-image');
+  private async write({ name, text }: FileText, { kind }: TaskAction): Promise<void> {
+    await this.expectMain('lesson-open-file', 'apply', 'build-image', ...(kind === 'type' ? ['lesson-type'] : []));
+    // The main button leads to the terminal if the command that reads the file is typed.
+    if (kind === 'type') await this.page.getByTestId('file-tab').filter({ hasText: name }).click();
+
     // The output of the command before may still bring the terminal to the front.
     await expect(async () => {
       // Check and click in one task, because a lesson that is starting opens its file by itself.
@@ -120,7 +123,15 @@ export class Student {
       await this.waitForRest();
       if (!move || (await panel.getAttribute('data-over')) === 'true') continue;
 
-      await moved(this.page, () => panel.locator(`[data-move=${move.type === 'bind' ? move.node : move.type}]`).click());
+      // A target such as `default/search-*` needs choosing unless it is the first item.
+      const name = /\/(\w+)/.exec(('target' in move && move.target) || '')?.[1];
+      const other = panel.getByTestId('seat-choose').filter({ hasText: new RegExp(`^${name}`) });
+      if (await other.isVisible()) await other.click();
+      await expect(other).toBeHidden();
+
+      const turns = await panel.getAttribute('data-turns');
+      await panel.locator(`[data-move=${move.type === 'bind' ? move.node : move.type}]`).click();
+      await expect(panel).not.toHaveAttribute('data-turns', turns ?? '');
     }
     await this.press('lesson-seat-leave');
   }
@@ -136,17 +147,26 @@ export class Student {
 
   /** Waits for the events that come before the student acts. */
   private async waitForEvents(task: Task): Promise<void> {
-    if (task.kind !== 'deed' || task.tryAgain === 'changes' || eventActsOf(task).length === 0) return;
+    if (task.kind !== 'deed' || eventActsOf(task).length === 0) return;
 
-    const acting = this.main('lesson-type', 'lesson-open-file', 'lesson-apply', 'lesson-run', 'apply', 'build-image', 'lesson-next');
+    const acting = this.main('lesson-type', 'lesson-open-file', 'lesson-apply', 'lesson-run', 'apply', 'build-image', 'lesson-browse');
     await acting.waitFor({ timeout: LONG_PLAYBACK_MS });
+  }
+
+  /** A change that comes after the task's events is put to the test by Try again. */
+  private async tryAgain(task: Task): Promise<void> {
+    if (task.kind !== 'deed' || task.tryAgain !== 'changes') return;
+
+    await this.main('lesson-try-again').waitFor({ timeout: LONG_PLAYBACK_MS });
+    await this.press('lesson-try-again');
+    await this.main('lesson-next').waitFor({ timeout: LONG_PLAYBACK_MS });
   }
 
   private async perform(action: TaskAction, task: Task, files: readonly FileText[]): Promise<void> {
     const written = action.act ? writtenFiles(action.act, files) : [];
     // A build also carries the edits of earlier tasks.
     const isDue = ({ name }: FileText): boolean => action.kind !== 'run' || filesToEdit(action, task, this.lesson).includes(name);
-    for (const file of written.filter(isDue)) if (!files.some(({ text }) => text === file.text)) await this.write(file);
+    for (const file of written.filter(isDue)) if (!files.some(({ text }) => text === file.text)) await this.write(file, action);
 
     switch (action.kind) {
       case 'apply':
@@ -192,6 +212,7 @@ export class Student {
       if (action.act) files = filesAfter(files, action.act);
     }
 
+    await this.tryAgain(task);
     await this.predict(task, false);
     if (task.kind === 'look') await this.press('lesson-look');
     else if (task.kind === 'question') await this.choose(task, 'lesson-option');

@@ -61,7 +61,13 @@ export function SeatPanel(): ReactNode {
   const isAtWork = !result && !isLeft && !isLost;
   const isWaiting = !seat.hasWork && seat.turns.length === 0 && isPlaying;
   return (
-    <div className={styles['seat']} data-testid="seat-panel" data-part={knowledge.part} data-over={result !== undefined}>
+    <div
+      className={styles['seat']}
+      data-testid="seat-panel"
+      data-part={knowledge.part}
+      data-over={result !== undefined}
+      data-turns={seat.turns.length}
+    >
       <Heading seat={seat} />
       <div className={styles['body']} data-testid={seat.round && knowledge.part === 'scheduler' ? 'game' : undefined}>
         <div className={styles['facts']} tabIndex={0} role="region" aria-label={t(result ? 'comparison.title' : 'known')}>
