@@ -133,7 +133,8 @@ export class Student {
       await panel.locator(`[data-move=${move.type === 'bind' ? move.node : move.type}]`).click();
       await expect(panel).not.toHaveAttribute('data-turns', turns ?? '');
     }
-    await this.press('lesson-seat-leave');
+    // The seat has taken the editor's place, so the screen is not measured.
+    await this.main('lesson-seat-leave').click();
   }
 
   private async give(input: UserInput, task: Task): Promise<void> {
@@ -149,7 +150,16 @@ export class Student {
   private async waitForEvents(task: Task): Promise<void> {
     if (task.kind !== 'deed' || eventActsOf(task).length === 0) return;
 
-    const acting = this.main('lesson-type', 'lesson-open-file', 'lesson-apply', 'lesson-run', 'apply', 'build-image', 'lesson-browse');
+    const acting = this.main(
+      'lesson-type',
+      'lesson-open-file',
+      'lesson-apply',
+      'lesson-run',
+      'apply',
+      'build-image',
+      'lesson-browse',
+      'lesson-open',
+    );
     await acting.waitFor({ timeout: LONG_PLAYBACK_MS });
   }
 

@@ -44,6 +44,7 @@ export default {
   site: {
     given: 'This topic needs {{need}}, so that has been set up for you.',
     updated: 'Your site goes on here. {{names}} has been adjusted to this topic.',
+    replicas: 'This topic starts with {{number}} replicas, in place of your {{own}}.',
     showOwn: 'Show my earlier version',
   },
   restart: {
@@ -70,6 +71,7 @@ export default {
     note: 'You also changed or deleted {{names}}. The lesson’s texts and answers hold for a cluster without those changes.',
     restore: 'Restore the lesson’s cluster',
   },
+  judgingCause: 'Checking whether that will change…',
   judging: 'Checking your work…',
   waiting: 'This takes time in the cluster. Press Play to let it pass.',
   unapplied: 'Your changes to {{name}} are not applied yet.',

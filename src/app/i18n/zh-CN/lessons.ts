@@ -44,6 +44,7 @@ export default {
   site: {
     given: '这个主题的前提是{{need}}，已经帮你准备好了。',
     updated: '继续用你的网站。{{names}} 已按这个主题的需要作了调整。',
+    replicas: '你原来有 {{own}} 个副本，这个主题从 {{number}} 个开始。',
     showOwn: '查看我原来的版本',
   },
   restart: {
@@ -64,6 +65,7 @@ export default {
     reason: '选中一条消息，查看它为什么被发出。',
   },
   ownChanges: { note: '你额外改动或删除过 {{names}}。课程的说明和答案按未改动的集群来写，可能与你看到的不同。', restore: '恢复课程的集群' },
+  judgingCause: '正在检查稍后会不会变化…',
   judging: '正在检查你的操作…',
   waiting: '集群还需要一些时间。点击“播放”，让时间继续。',
   unapplied: '{{name}} 的修改还没有应用。',

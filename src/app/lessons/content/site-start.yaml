@@ -50,13 +50,13 @@ tasks:
       - actions: { apply: site.yaml, set: { Pod/site: { 'spec.containers[0].env[0].value': 42 } } }
       - actions: { apply: site.yaml, replace: [{ from: 'name: site', to: 'name: my-shop' }] }
     learned:
-      en: The **API server** stored your pod, and the **scheduler** picked a node. There the **kubelet** fetched the packed program, its **image**, and started it.
-      zh-CN: '**API 服务器**存下了你的 Pod，**调度器**挑了一个节点。那里的 **kubelet** 取来打包好的程序，也就是**镜像**，把它启动了。'
+      en: Apply runs **kubectl**. The **API server** stored your pod, and the **scheduler** picked a node. There the **kubelet** fetched the packed program, its **image**, and started it.
+      zh-CN: '应用按钮运行的是 **kubectl**。**API 服务器**存下了你的 Pod，**调度器**挑了一个节点。那里的 **kubelet** 取来打包好的程序，也就是**镜像**，把它启动了。'
 
   - title: { en: Where does it listen?, zh-CN: 它在哪里等访客？ }
     ask:
-      en: 'A server waits for visitors at a number, its **port**. Ask the cluster with **kubectl** what yours has printed: `kubectl logs site`'
-      zh-CN: 服务器守在一个编号上等访客，这个编号叫**端口**。用 **kubectl** 问问集群，你的网站打印了什么：`kubectl logs site`
+      en: 'A server waits for visitors at a number, its **port**. Ask the cluster with kubectl what yours has printed: `kubectl logs site`'
+      zh-CN: 服务器守在一个编号上等访客，这个编号叫**端口**。用 kubectl 问问集群，你的网站打印了什么：`kubectl logs site`
     wanted:
       en: Enter your site’s port.
       zh-CN: 填上你的网站的端口。

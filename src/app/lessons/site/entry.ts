@@ -2,7 +2,9 @@
 import { isSameValue } from '#lib/yaml/rewrite.ts';
 import type { FileText } from '#protocol/index.ts';
 import { CORE_PATH } from '../content/course.ts';
+import { readManifest, valueAt } from '../format/manifest-edits.ts';
 import { type Lesson, type Text, withStart } from '../lesson.ts';
+import { MANIFEST } from './site.ts';
 import { STAGES } from './stages/index.ts';
 import { type StoredSite, lessonWithEarlierSite } from './store.ts';
 
@@ -17,6 +19,14 @@ export interface SiteEntry {
   readonly need: Text;
   /** The student's versions of the files that were changed. */
   readonly replaced: readonly FileText[];
+  /** Set if the lesson starts with another number of replicas than the student had. */
+  readonly replicas: { readonly number: number; readonly own: number } | undefined;
+}
+
+function replicasIn(files: readonly FileText[]): number | undefined {
+  const documents = readManifest(files.find(({ name }) => name === MANIFEST)?.text ?? '');
+  const count = valueAt(documents.find(({ key }) => key === 'Deployment/site')?.value, 'spec.replicas');
+  return typeof count === 'number' ? count : undefined;
 }
 
 const linesOf = (text: string): readonly string[] => text.split(/\r?\n/).filter((line) => !/^(?:---)?\s*$/.test(line));
@@ -32,12 +42,15 @@ export function enterSite(lesson: Lesson, stored: StoredSite, finished: Readonly
 
   const files = entered.site?.start?.files ?? [];
   const isKept = ({ name, text }: FileText): boolean =>
-    earlier?.files.some((own) => own.name === name && isSameValue(linesOf(own.text), linesOf(text))) ?? false;
+    earlier?.files.some((left) => left.name === name && isSameValue(linesOf(left.text), linesOf(text))) ?? false;
   const changed = files.filter((file) => !isKept(file));
   const replaced = earlier?.files.filter(({ name }) => changed.some((file) => file.name === name)) ?? [];
+
+  const [number, own] = [replicasIn(files), replicasIn(replaced)];
+  const replicas = number !== undefined && own !== undefined && number !== own ? { number, own } : undefined;
 
   const isOwn = stage === 'none' || (earlier !== undefined && changed.length === 0);
   const previous = CORE_PATH[index - 1] ?? '';
   const followsOn = finished.has(previous) && stored.left[previous] !== undefined;
-  return { lesson: entered, source: isOwn ? 'own' : followsOn ? 'updated' : 'given', need: STAGES[stage].need, replaced };
+  return { lesson: entered, source: isOwn ? 'own' : followsOn ? 'updated' : 'given', need: STAGES[stage].need, replaced, replicas };
 }

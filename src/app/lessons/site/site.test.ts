@@ -128,6 +128,11 @@ describe('entering a lesson', () => {
     expect(enter({ [previous]: siteAt('deployment') }).source).toBe('updated');
   });
 
+  test('names the number of replicas that it has changed', () => {
+    const own = siteAt('service', (text) => text.replace('replicas: 2', 'replicas: 9'));
+    expect(enter({ [previous]: own }).replicas).toEqual({ number: 2, own: 9 });
+  });
+
   test('a lesson outside the path does not use the site', () => {
     expect(enterSite(lessonAt('service'), { choices: CHOICES, left: {} }, new Set())).toBeUndefined();
   });

@@ -2,6 +2,7 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { appliedBy } from '#app/lessons/feedback/actions.ts';
+import type { Feedback } from '#app/lessons/feedback/verdict.ts';
 import type { ActionTask, Look, Task } from '#app/lessons/lesson.ts';
 import { ownChanges } from '#app/lessons/progress.ts';
 import { useLesson } from '#app/lessons/state.ts';
@@ -19,6 +20,7 @@ import styles from './Lessons.module.css';
 
 // The texts for the causes of a miss are large, and no task opens with one.
 const VerdictCard = lazyComponent(async () => (await import('./VerdictCard.tsx')).VerdictCard, { preload: false });
+const NowText = lazyComponent(async () => (await import('./VerdictCard.tsx')).NowText, { preload: false });
 downloadLater(VerdictCard.preload);
 // Ignore a failed download, which only costs the feedback.
 downloadLater(() => import('#app/lessons/feedback/feedback.ts').catch(() => undefined));
@@ -125,7 +127,8 @@ export function ErrorNote({ task }: { readonly task: Task }): React.ReactNode {
 /** Most verdicts come sooner than this, and the note would only flash. */
 const JUDGING_NOTE_DELAY_MS = 300;
 
-function JudgingNote(): React.ReactNode {
+/** The state of the goal is known long before its cause, which needs trials in a copy of the cluster. */
+function JudgingNote({ unmet }: Pick<Feedback, 'unmet'>): React.ReactNode {
   const { t } = useTranslation('lessons');
   const [isDue, setIsDue] = useState(false);
   useEffect(() => {
@@ -136,7 +139,7 @@ function JudgingNote(): React.ReactNode {
   return (
     isDue && (
       <p className={styles['hints']} data-testid="lesson-judging">
-        {t('judging')}
+        {unmet && <NowText unmet={unmet} />} {t(unmet ? 'judgingCause' : 'judging')}
       </p>
     )
   );
@@ -147,7 +150,7 @@ export function FeedbackText({ task, isLost }: { readonly task: ActionTask; read
   const feedback = useLesson((state) => state.feedback);
   const isJudging = useLesson((state) => state.isJudging);
   const isAfterEvent = useWorld(({ model }) => model.inputs.at(-1)?.input.event !== undefined);
-  if (!feedback || feedback.state === 'untouched') return isJudging && !isAfterEvent && <JudgingNote />;
+  if (!feedback || feedback.state === 'untouched') return isJudging && !isAfterEvent && <JudgingNote unmet={feedback?.unmet} />;
   if (feedback.state === 'waiting')
     return (
       <p className={styles['hints']} data-testid="lesson-on-the-way">

@@ -16,15 +16,16 @@ export function SiteNote({ lesson }: { readonly lesson: Lesson }): React.ReactNo
   const hasActed = useWorld(({ model }) => model.inputs.slice(lesson.before.length).some(({ input }) => !input.event));
   if (hasActed || entry?.lesson !== lesson || entry.source === 'own') return null;
 
-  const { source, need, replaced } = entry;
+  const { source, need, replaced, replicas } = entry;
   const names = replaced.map(({ name }) => name).join(', ');
+  const update = replicas ? t('site.replicas', replicas) : t('site.updated', { names });
   const showReplaced = (): void => {
     for (const { name, text } of replaced) showFile(name, text);
   };
 
   return (
     <p className={styles['aim']} data-testid="site-note">
-      {source === 'updated' && names ? t('site.updated', { names }) : t('site.given', { need: need[language] })}{' '}
+      {source === 'updated' && names ? update : t('site.given', { need: need[language] })}{' '}
       {names && (
         <button type="button" className={linkStyles['link']} data-testid="site-show-own" onClick={showReplaced}>
           {t('site.showOwn')}

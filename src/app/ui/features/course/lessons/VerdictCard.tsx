@@ -68,6 +68,11 @@ function GoalRows({ feedback, task }: { readonly feedback: Feedback; readonly ta
   );
 }
 
+export function NowText({ unmet }: Pick<Feedback, 'unmet'>): React.JSX.Element {
+  const hidesCauses = useLesson((state) => state.hidesCauses);
+  return <span>{nowText({ unmet }, hidesCauses)}</span>;
+}
+
 interface VerdictCardProps {
   readonly feedback: Feedback;
   /** Absent if the card has no goal to show. */
