@@ -263,6 +263,8 @@ export default {
       rewriteFiles: 'rewrites {{path}}',
       writeFile: 'writes to {{file}}',
       createFile: 'makes the file {{file}}',
+      adopt_one: 'adopts a pod that matches',
+      adopt_other: 'adopts {{count}} pods that match',
       findLabel: 'looks for {{selector}}',
       findNoPod: 'finds no pod with {{selector}}',
       gainEndpoint_one: 'gains an endpoint',

@@ -86,6 +86,7 @@ export default {
   section: { label: 'View', processes: 'Processes', pods: 'Pods', images: 'Images', docker: 'Docker', 'virtual-machines': 'VMs' },
   docker: {
     idea: 'Docker’s networks and volumes exist only on this node, and outlive its containers.',
+    none: 'Docker has no containers on this node.',
     vacant: 'Docker has no containers on this node. Try:\ndocker run -d -P --name web nginx',
     networks: 'Networks',
     volumes: 'Volumes',
@@ -126,7 +127,7 @@ export default {
     override: 'the pod’s {{field}}: [{{words}}]',
     earlier: 'still has the old {{tag}}',
     missing: 'missing',
-    visitors: 'Visitors get',
+    visitors: 'Visitors',
     idea: 'A build reuses cached layers, and a push or a pull sends only the missing ones.',
   },
   machines: {

@@ -237,6 +237,7 @@ export default {
       rewriteFiles: '重写 {{path}}',
       writeFile: '写入 {{file}}',
       createFile: '生成文件 {{file}}',
+      adopt_other: '收养 {{count}} 个标签匹配的 Pod',
       findLabel: '寻找 {{selector}}',
       findNoPod: '找不到带 {{selector}} 的 Pod',
       gainEndpoint_other: '增加 {{count}} 个端点',

@@ -74,6 +74,7 @@ export default {
   section: { label: '视图', processes: '进程', pods: 'Pod', images: '镜像', docker: 'Docker', 'virtual-machines': '虚拟机' },
   docker: {
     idea: 'Docker 的网络和卷只存在于这个节点上，不会随容器消失。',
+    none: '这个节点上还没有 Docker 容器。',
     vacant: '这个节点上还没有 Docker 容器。试试：\ndocker run -d -P --name web nginx',
     networks: '网络',
     volumes: '卷',

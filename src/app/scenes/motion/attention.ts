@@ -37,7 +37,7 @@ const STEPS_ABOUT: Readonly<Partial<Record<Kind, readonly CaptionCode[]>>> = {
 const STEPS_ABOUT_STOPPING: readonly CaptionCode[] = ['stop', 'wait_termination', 'teardown'];
 
 /** These events of the application happen only where the picture draws what they move, so they are always the point. */
-const ALWAYS_POINT: ReadonlySet<Kind> = new Set(['copy', 'isolate', 'grant', 'sum', 'grow', 'answer'] as const);
+const ALWAYS_POINT: ReadonlySet<Kind> = new Set(['copy', 'adopt', 'isolate', 'grant', 'sum', 'grow', 'answer'] as const);
 
 /** The story steps that are about the other events of the application, which may be played a little before or after those steps. */
 const STEPS_ABOUT_APPLICATION: Readonly<Partial<Record<Kind, readonly CaptionCode[]>>> = {

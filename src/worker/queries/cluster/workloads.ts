@@ -84,14 +84,19 @@ function budgetOf(cluster: ClusterReader, workload: ApiObject): ClusterWorkload[
   return found && { needed: found.status?.desiredHealthy ?? 0, allowed: found.status?.disruptionsAllowed ?? 0 };
 }
 
-/** Counts the ready pods while the user is the ReplicaSet controller, because nobody writes the status then. */
+/**
+ * Counts the ready pods where the status would be late. Nobody writes it while the user is the ReplicaSet controller, and a ReplicaSet
+ * reports the pods that it has adopted only after it has created the missing ones.
+ */
 function countedProgress({ kernel, pods, isDetailed }: Sources, workload: ApiObject): WorkloadProgress {
   const progress = progressOf(workload);
   const seat = seatIn(kernel)?.facts;
-  if (progress.type !== 'replicas' || !isDetailed || !seat?.parts.includes('controller') || seat.isLeft) return progress;
+  const isSeated = seat?.parts.includes('controller') === true && !seat.isLeft;
+  if (progress.type !== 'replicas' || !isDetailed || !(isSeated || workload.kind === 'ReplicaSet')) return progress;
 
   const own = workloadOfPods(workload);
-  return { ...progress, ready: pods.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp && workloadOf(pod) === own).length };
+  const owned = pods.filter((pod) => workloadOf(pod) === own && pod.metadata.ownerReferences?.length);
+  return { ...progress, ready: owned.filter((pod) => isPodReady(pod) && !pod.metadata.deletionTimestamp).length };
 }
 
 function describeWorkload(sources: Sources, workload: ApiObject): ClusterWorkload {

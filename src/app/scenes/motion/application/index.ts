@@ -11,6 +11,7 @@ import { trafficBetween } from '../../visits/between.ts';
 import type { Snapshot } from '../motion.ts';
 import type { ReachedSnapshot, Snapshots } from '../snapshots.ts';
 import { accessEffects } from './access.ts';
+import { adoptionEffects } from './adoptions.ts';
 import { answerEffects, withWholeRoute } from './commands.ts';
 import { diskEffects } from './disks.ts';
 import type { Change, ClusterSnapshot, Effect } from './effect.ts';
@@ -28,6 +29,7 @@ const FINDERS = [
   diskEffects,
   copyEffects,
   writeEffects,
+  adoptionEffects,
   endpointEffects,
   policyEffects,
   accessEffects,

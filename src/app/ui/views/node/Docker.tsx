@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { DockerSettings, NodeInternalsAnswer } from '#protocol/index.ts';
 import { type DockerScene, describeFiles, dockerScene } from '#app/scenes/node/docker.ts';
 import { formatBytes, formatCpu } from '#app/scenes/node/units.ts';
+import { useViewRules } from '../../actions/useViewRules.ts';
 import { Chip, Note, ObjectCard, Row, Zone } from '../../diagram/Card.tsx';
 import { Edges, type Link } from '../../diagram/Edge.tsx';
 import { usePortrait } from '../../kit/portrait.ts';
@@ -87,12 +88,28 @@ function linksOf({ containers }: DockerScene): readonly Link[] {
   });
 }
 
+/** A beginner's picture leaves out the networks, and suggests no command beside that of the task. */
+function ContainersAlone({ containers }: Pick<DockerScene, 'containers'>): React.JSX.Element {
+  const { t } = useTranslation('node');
+  return (
+    <div className={styles['containersAlone']} data-testid="docker-picture">
+      {containers.map((workload) => (
+        <Container key={workload.id} workload={workload} />
+      ))}
+      {containers.length === 0 && <Note className={styles['vacant']}>{t('docker.none')}</Note>}
+    </div>
+  );
+}
+
 /** Shows Docker's containers between the networks that they are on and the volumes that they mount. */
 export function Docker({ answer }: { readonly answer: NodeInternalsAnswer }): React.JSX.Element {
   const { t } = useTranslation('node');
   const isPortrait = usePortrait();
   const scene = dockerScene(answer);
   const { networks, containers, volumes } = scene;
+  const isQuiet = useViewRules((rules) => rules.isQuiet);
+  if (isQuiet && volumes.length === 0) return <ContainersAlone containers={containers} />;
+
   return (
     <div className={styles['docker']} data-testid="docker-picture">
       <Zone className={styles['zone']} label={t('docker.networks')}>

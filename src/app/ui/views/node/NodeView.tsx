@@ -106,6 +106,7 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
   const answer = useAnswer({ type: 'nodeInternals', node }, true, tick);
   const summary = useWorld(({ model }) => model.nodes.get(node));
   const showsCgroups = useIsDetailShown('cgroups');
+  const hidesIdea = useViewRules((rules) => rules.isQuiet) && section === 'docker';
   const idea = section === 'processes' && !showsCgroups ? 'plainIdea' : IDEAS[section];
   if (!answer) return null;
 
@@ -129,7 +130,7 @@ function Inside({ node, section }: { readonly node: string; readonly section: ke
         >
           {!isIllustration && (
             <div className={styles['toolbar']}>
-              {room.height > IDEA_FROM_HEIGHT && <Note>{t(idea)}</Note>}
+              {room.height > IDEA_FROM_HEIGHT && !hidesIdea && <Note>{t(idea)}</Note>}
               {controls}
             </div>
           )}
