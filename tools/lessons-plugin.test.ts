@@ -23,7 +23,13 @@ afterEach(() => void vi.resetModules());
 test('every compiled lesson equals the parsed one', async () => {
   const ids = [...LESSON_IDS, ...CHECK_LESSON_IDS];
   const { loadBuiltInLesson } = await loaderWith(ids);
-  for (const id of ids) expect(await loadBuiltInLesson(id)).toStrictEqual(parseLesson(textOf(id), { builtIn: true }));
+
+  for (const id of ids) {
+    // Each reading of a site's lesson has a function of its own.
+    const parsed = parseLesson(textOf(id), { builtIn: true });
+    const site = parsed.site && { site: { ...parsed.site, startingFrom: expect.any(Function) } };
+    expect(await loadBuiltInLesson(id)).toStrictEqual({ ...parsed, ...site });
+  }
 });
 
 const chunkOf = (id: string): string | null => chapterChunkOf(`/src/app/lessons/content/${id}.yaml?raw`);

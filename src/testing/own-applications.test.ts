@@ -40,7 +40,7 @@ function podsIn({ text = '' }: Partial<FileText>): readonly PodTemplateSpec[] {
 const isStandIn = (image: string): boolean => 'isStandIn' in lookUpImage(image);
 
 test('every stand-in of the examples, lessons, demos and drills is given the port that it declares', () => {
-  const building = LESSONS.filter(({ source }) => buildsImage(source));
+  const building = LESSONS.filter(({ source, before }) => buildsImage(source) || buildsImage(JSON.stringify(before)));
   const files = [
     ...FILES.filter(({ name }) => !building.some(({ id }) => name.startsWith(`${id}/`))),
     ...explainerFiles(),

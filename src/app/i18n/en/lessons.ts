@@ -30,7 +30,7 @@ export default {
     tryAgain: 'Try again',
     nextEvent: 'See what comes',
     takeSeat: 'Take the seat',
-    seatMove: 'Choose a move above',
+    seatMove: 'Choose above what to do',
     usePicture: 'Use the controls in the view',
     trials: 'Simulate failures',
     play: 'Play',

@@ -255,7 +255,7 @@ export default {
     variableOfImage: '请把它改名为 {{meant}}。镜像只在数据目录为空时创建用户和数据库，所以已经初始化过的卷也要换掉。',
     variableOfSpring: '请把它改名为 {{meant}}，除非你自己的配置或代码会读取它。',
     accountUnused: '如果角色是给它的 Pod 用的，请让 subjects 与 Pod 的 serviceAccountName 一致。',
-    accountNamespace: '不同命名空间里的同名账号并不是同一个账号。请把 subjects 的 namespace 改成 Pod 所在的命名空间。',
+    accountNamespace: '不同命名空间里的同名账号并不是同一个账号。请把 subjects 里的命名空间改成 Pod 所在的命名空间。',
     accountRefused: '请绑定允许该操作的角色。RoleBinding 只在它所在的命名空间里有效。',
     selectorTooWide: '一部分请求会落到错误的程序上。请改用只有 {{meant}} 的 Pod 才有的标签。',
     sharedLabel:

@@ -29,5 +29,5 @@ test('Learn goes on from the explainer that was last opened on the path', async 
   expect((await loadOutlineProgress()).next).toEqual({ kind: 'read', topic: 'images' });
 
   localStorage.setItem('wheelhouse.explainers.read', 'images');
-  expect((await loadOutlineProgress()).next).toMatchObject({ kind: 'practise', lesson: 'build-push-run' });
+  expect((await loadOutlineProgress()).next).toMatchObject({ kind: 'practise', lesson: 'site-image' });
 });
