@@ -24,10 +24,11 @@ test('every compiled lesson equals the parsed one', async () => {
   const ids = [...LESSON_IDS, ...CHECK_LESSON_IDS];
   const { loadBuiltInLesson } = await loaderWith(ids);
 
+  // Each reading of a site's lesson has a function of its own.
+  const startingFrom: unknown = expect.any(Function);
   for (const id of ids) {
-    // Each reading of a site's lesson has a function of its own.
     const parsed = parseLesson(textOf(id), { builtIn: true });
-    const site = parsed.site && { site: { ...parsed.site, startingFrom: expect.any(Function) } };
+    const site = parsed.site && { site: { ...parsed.site, startingFrom } };
     expect(await loadBuiltInLesson(id)).toStrictEqual({ ...parsed, ...site });
   }
 });
