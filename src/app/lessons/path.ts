@@ -70,7 +70,8 @@ export const isCoreDone = (progress: PathProgress): boolean => CORE_STEPS.every(
 /** Returns the path that a student at this step follows: the core path until it is done, or else the whole course. */
 export function pathAt(step: PathStep, progress: PathProgress): readonly PathStep[] {
   const othersAreDone = CORE_STEPS.every((each) => each === step || isDone(each, progress));
-  const isLast = step === CORE_STEPS.at(-1);
+  // The course closes in its last lesson, after the check that follows it.
+  const isLast = CORE_STEPS.slice(-2).includes(step);
   return CORE_STEPS.includes(step) && (isLast || !othersAreDone) ? CORE_STEPS : ALL_STEPS;
 }
 

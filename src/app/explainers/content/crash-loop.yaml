@@ -19,7 +19,7 @@ files:
     text: |
       <meta charset="utf-8">
       <h1>Hello from my site</h1>
-      <p>$PRICE</p>
+      <p>Today: $PRICE</p>
   - name: start.sh
     text: |
       if [ -z "$PRICE" ]; then echo "PRICE is not set"; exit 1; fi
@@ -49,10 +49,9 @@ files:
       spec:
         containers:
           - name: site
-            image: student/site:v1
-            env:
-              - name: PRICE
-                value: "20"
+            image: student/site:v3
+            envFrom:
+              - configMapRef: {name: site}
   - name: workers.yaml
     text: |
       apiVersion: v1
@@ -75,8 +74,8 @@ files:
           - name: steady
             image: redis:7
 setup:
-  - run: docker build -t student/site:v1 .
-  - run: docker push student/site:v1
+  - run: docker build -t student/site:v3 .
+  - run: docker push student/site:v3
   - apply: service.yaml
   - visitors: { service: site, rate: 2 }
 
@@ -84,11 +83,11 @@ thumbnail: 3
 stops:
   - name: { en: The image does not arrive, zh-CN: 镜像拉不下来 }
     text:
-      en: A colleague starts your site again, but mistypes [its image](#container-image). After each failed download, the kubelet [waits](#container-deadline). That **back-off** shows as **ImagePullBackOff**, and after a crash as **CrashLoopBackOff**.
-      zh-CN: 同事重新启动了你的网站，却写错了[镜像](#container-image)。每次下载失败，kubelet 都要[等一等](#container-deadline)。这种等待叫**退避**，显示为 **ImagePullBackOff**；崩溃之后的退避则显示为 **CrashLoopBackOff**。
+      en: A colleague starts their own build of your site, but mistypes [its image](#container-image). After each failed download, the kubelet [waits](#container-deadline). That **back-off** shows as **ImagePullBackOff**, and after a crash as **CrashLoopBackOff**.
+      zh-CN: 同事自己构建并启动了你的网站，却写错了[镜像](#container-image)。每次下载失败，kubelet 都要[等一等](#container-deadline)。这种等待叫**退避**，显示为 **ImagePullBackOff**；崩溃之后的退避则显示为 **CrashLoopBackOff**。
     keywords: [ImagePullBackOff, ErrImagePull, Back-off pulling image]
     do:
-      - run: kubectl run site --image=student/site:v11 --labels=app=site
+      - run: kubectl run site --image=student/site:v33 --labels=app=site
       - run: sleep 150
     play: [pullFailed, wait_pullBackOff, pullFailedAgain]
     view: &pod { name: cluster, layers: [inside], nodeDetails: [] }
@@ -125,10 +124,10 @@ stops:
     output: true
     subject: [output]
     says:
-      en: The events say that student/site:v11 was not found.
-      zh-CN: 事件给出了原因：找不到 student/site:v11。
+      en: The events say that student/site:v33 was not found.
+      zh-CN: 事件给出了原因：找不到 student/site:v33。
     goal:
-      ran: { command: events, output: { contains: 'student/site:v11: not found' } }
+      ran: { command: events, output: { contains: 'student/site:v33: not found' } }
     choices:
       - label: { en: The log, zh-CN: 查日志 }
         do:
@@ -149,7 +148,7 @@ stops:
       zh-CN: 第一次重启不用等，之后的等待从 10 秒起逐次翻倍，最长五分钟。CrashLoopBackOff 指的是这段等待，而不是故障本身。
     keywords: [CrashLoopBackOff, Back-off restarting failed container, exit code 1]
     do:
-      - run: kubectl set image pod/site site=student/site:v1
+      - run: kubectl set image pod/site site=student/site:v3
     play: [crash, wait_crashBackOff, crashAgain]
     view: *pod
     subject: [deadline]
@@ -187,19 +186,20 @@ stops:
       zh-CN: 只有原因会自行消失时，等待才有用，比如依赖的服务还没启动完。
     label: { en: Set PRICE, zh-CN: 设置 PRICE }
     do:
+      - run: kubectl create configmap site --from-literal=PRICE=20
       - run: kubectl delete pod site
       - apply: site.yaml
-    since: 2
+    since: 3
     play: [start]
-    view: *plain
-    subject: [container, visitorWindow]
+    view: { name: cluster, layers: [inside, settings], without: [lanes], nodeDetails: [] }
+    cause: none
+    subject: [variable:PRICE]
     lines: |
-      env:
-        - name: PRICE
-          value: "20"
+      envFrom:
+        - configMapRef: {name: site}
     says:
-      en: With the cause removed, your site is back.
-      zh-CN: 原因消除了，你的网站就回来了。
+      en: A new pod gets PRICE from your ConfigMap, and your site is back.
+      zh-CN: 新 Pod 从 ConfigMap 拿到了 PRICE，你的网站回来了。
     goal:
       - objects: { kind: pod, name: site, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 0 } }
       - traffic: { service: site, failed: { max: 0 }, seconds: 1 }
@@ -207,6 +207,7 @@ stops:
       - label: { en: Wait six minutes, zh-CN: 再等六分钟 }
         do:
           - run: sleep 360
+        view: *plain
         subject: [deadline]
         says:
           en: It still fails, and the back-off has reached its maximum of 300 seconds.
@@ -224,7 +225,7 @@ stops:
       - { name: code, label: { en: Exit code, zh-CN: 退出码 }, options: [0, 1], start: 1 }
     do:
       - visitors: { service: site, rate: 0 }
-      - run: kubectl delete pod/site service/site
+      - run: kubectl delete pod/site service/site configmap/site
       - apply: workers.yaml
       - run: sleep 2340
     since: 3

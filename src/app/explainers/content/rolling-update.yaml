@@ -146,16 +146,16 @@ stops:
           zh-CN: Deployment 不会改动运行中的 Pod 的镜像，而是按修改后的模板创建新 Pod。
     do:
       - run: kubectl set image deployment/site site=student/site:v2
-    until: createReplicaSet
-    play: [createReplicaSet]
+    until: launch
+    play: [createReplicaSet, launch]
     view: *cluster
     subject: [ newPods ]
     says:
       en: One pod of v2 is added, while all three old pods serve.
       zh-CN: 先加一个 v2 的 Pod，三个旧 Pod 照常服务。
     goal:
-      - objects: { kind: pods, count: 3, where: { 'status.conditions[type=Ready].status': 'True' } }
-      - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': 'student/site:v2' } }
+      - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v1', metadata.deletionTimestamp: { exists: false } } }
+      - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': 'student/site:v2', spec.nodeName: { exists: true } } }
     choices:
       - label: { en: Stop one first, zh-CN: 先停一个 }
         do:

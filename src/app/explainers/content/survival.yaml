@@ -36,6 +36,8 @@ files:
                 env:
                   - name: ECHO_TEXT
                     value: Hello from my site
+                resources:
+                  limits: {cpu: 500m}
       ---
       apiVersion: v1
       kind: Service
@@ -94,8 +96,8 @@ thumbnail: 2
 stops:
   - name: { en: A busy day, zh-CN: 忙碌的一天 }
     text:
-      en: Your site opens soon. Suppose that each of [its two pods](pods/default/site-*) can serve 100 visits a second.
-      zh-CN: 你的网站马上就要开业了。假设它的[两个 Pod](pods/default/site-*) 每秒各能接待 100 次访问。
+      en: Your grand opening is near. Suppose that each of [its two pods](pods/default/site-*) can serve 100 visits a second.
+      zh-CN: 正式开业的日子快到了。假设它的[两个 Pod](pods/default/site-*) 每秒各能接待 100 次访问。
     note:
       en: Two pods on two nodes can serve 200 visits a second, and 150 come. Everything is green, and every visit is answered. That says nothing about what happens when a node goes away.
       zh-CN: 两个节点上的两个 Pod 每秒能接待 200 次访问，实际来了 150 次。状态全绿，每次访问都有响应，但这并不能说明节点出事时会怎样。
@@ -104,7 +106,7 @@ stops:
     play: [visitorsSet]
     cause: none
     subject: [visitorWindow]
-    view: &plain { name: cluster, without: [lanes] }
+    view: &plain { name: cluster, layers: [cpu-use], without: [lanes] }
     says:
       en: 150 visitors come each second, and all are served.
       zh-CN: 每秒来 150 位访客，全都接待到了。
@@ -140,7 +142,7 @@ stops:
     until: wait_toleration
     play: &lost [nodeStop, nodeLost, wait_toleration]
     cause: none
-    view: &overTime { name: cluster }
+    view: &overTime { name: cluster, layers: [cpu-use] }
     subject: [visitorWindow]
     says:
       en: One pod cannot serve everyone. Visits fail for minutes.

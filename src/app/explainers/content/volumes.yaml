@@ -165,48 +165,50 @@ thumbnail: 4
 stops:
   - name: { en: A volume in the pod, zh-CN: Pod 里的卷 }
     text:
-      en: Ann has left a review on [your page](#visitor-window). It is kept in a volume of [its pod](pods/default/site-*), an **emptyDir**. What does that survive?
-      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它保存在 [Pod](pods/default/site-*) 的一个 **emptyDir** 卷里。这种卷经得起什么？
+      en: Ann left a review on [your page](#visitor-window). It went into [a volume](#sandbox-volume) of the simplest kind, an **emptyDir**. Then the pod is replaced.
+      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它存进了最简单的一种[卷](#sandbox-volume)，叫 **emptyDir**。随后，Pod 被换掉了。
     keywords: [emptyDir, hostPath, 存储卷, 数据卷]
-    label: { en: new container, zh-CN: 换容器 }
+    label: { en: new pod, zh-CN: 换 Pod }
     do:
-      - fault: { type: containerKill, namespace: default, pod: $POD(site), container: site }
-    view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
-    subject: [visitorWindow]
+      - run: kubectl delete pod $POD(site)
+    view: &inside { name: cluster, layers: [inside], without: [lanes, labels, zones, control-plane], nodeDetails: [] }
+    cause: none
+    subject: [podVolume]
     lines: &emptyDir |
       volumes:
         - name: data
           emptyDir: {}
-    play: [crash, restart]
+    play: [teardown, volume, start]
     says:
-      en: After a crash the review is still there, because the pod is the same.
-      zh-CN: 容器崩溃之后评价还在，因为 Pod 还是原来那个。
-    goal: &reviewed
-      traffic: { service: site, page: { contains: Ann ★★★★★ } }
+      en: The review is gone. The emptyDir went with its pod.
+      zh-CN: 评价不见了：emptyDir 随 Pod 一起删除了。
+    goal:
+      traffic: { service: site, page: { lacks: Ann ★★★★★ } }
     choices:
-      - label: { en: new pod, zh-CN: 换 Pod }
+      - label: { en: only a new container, zh-CN: 只换容器 }
         do:
-          - run: kubectl delete pod $POD(site)
-        subject: [visitorWindow]
+          - fault: { type: containerKill, namespace: default, pod: $POD(site), container: site }
+        view: *inside
+        subject: [podVolume]
         lines: *emptyDir
-        play: [teardown, volume, start]
+        play: [crash, restart]
         says:
-          en: The review is gone. The emptyDir went with its pod.
-          zh-CN: 评价不见了：emptyDir 随 Pod 一起删除了。
-        goal:
-          traffic: { service: site, page: { lacks: Ann ★★★★★ } }
+          en: After a crash the review is still there, because the pod is the same.
+          zh-CN: 容器崩溃之后评价还在，因为 Pod 还是原来那个。
+        goal: &reviewed
+          traffic: { service: site, page: { contains: Ann ★★★★★ } }
 
   - name: { en: Ask for storage, zh-CN: 申请存储 }
     text:
-      en: A new pod would lose the review. Ask for lasting storage with a **PersistentVolumeClaim**, or [claim](#cluster-claim).
-      zh-CN: Pod 一换，评价就会丢。想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
+      en: Ask for lasting storage with a **PersistentVolumeClaim**, or [claim](#cluster-claim).
+      zh-CN: 想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
     aside:
       en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed.
       zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - apply: claim.yaml
-    view: *storage
+    view: &storage { name: cluster, layers: [inside, claims], without: [lanes, labels, zones, control-plane], nodeDetails: [] }
     cause: none
     subject: [claim]
     lines: |
@@ -225,8 +227,8 @@ stops:
 
   - name: { en: A disk is made, zh-CN: 制备磁盘 }
     text:
-      en: A new pod names the claim. The emptyDir is lost, so Ann writes again.
-      zh-CN: 换一个使用这个 PVC 的新 Pod。emptyDir 随之丢失，只好请 Ann 再写一次。
+      en: A new pod names the claim, and Ann writes again.
+      zh-CN: 换一个使用这个 PVC 的新 Pod，再请 Ann 重写一次评价。
     aside:
       en: The StorageClass’s plugin, a **CSI driver**, creates the disk. The cluster records it as a **PersistentVolume** (PV). This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
       zh-CN: 磁盘由 StorageClass 指定的存储插件，即 **CSI 驱动**创建，集群把它记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，它在被申领之前是 `Available`。
@@ -319,16 +321,16 @@ stops:
   - name: { en: Reclaim policies, zh-CN: 回收策略 }
     deeper: true
     text:
-      en: Now we delete the pods and the claim, and then claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
-      zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
+      en: Now we take the claim from the pods, delete it, and claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
+      zh-CN: 现在让 Pod 不再使用这个 PVC，把它删除，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
     keywords: [Retain, Recycle, Released, persistentVolumeReclaimPolicy]
     label: Retain
     do:
-      - &closed { visitors: { service: site, rate: 0 } }
       # The PV is named after the UID of its claim, which may change when an earlier action does.
       - run: kubectl patch pv pvc-27de0303-a9ab-4c0a-9ab0-5a965fbdf500 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
+      - &withoutClaim { apply: site.yaml, replace: [{ from: 'persistentVolumeClaim: {claimName: data}', to: 'emptyDir: {}' }] }
       - &deleteAll
-        run: kubectl delete deployment/site pod/guest pvc/data
+        run: kubectl delete pod/guest pvc/data
       - apply: claim.yaml
     view: *storage
     cause: none
@@ -342,7 +344,7 @@ stops:
     choices:
       - label: Delete
         cause: none
-        do: [*closed, *deleteAll, { apply: claim.yaml }]
+        do: [*withoutClaim, *deleteAll, { apply: claim.yaml }]
         subject: [claim]
         play: [gone, detach]
         says:
@@ -396,7 +398,7 @@ stops:
       - { when: { loss: node }, fault: { type: nodeStop, node: node-1 } }
       - { when: { loss: node }, run: 'kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute' }
       - run: kubectl exec deployment/diary -- cat /data/diary
-    view: { name: cluster, layers: [inside, claims], without: [lanes, labels, zones], nodeDetails: [] }
+    view: { name: cluster, layers: [inside, claims], without: [lanes, labels, zones, control-plane], nodeDetails: [] }
     output: true
     lines: |
       - name: data
@@ -406,7 +408,7 @@ stops:
       en: The local PV is on the dead node, so the new pod cannot start anywhere.
       zh-CN: 本地 PV 在断电的节点上，新 Pod 在哪里都启动不了。
     goal:
-      - objects: { kind: pods, count: 1, every: true, where: { status.phase: Pending } }
+      - objects: { kind: pods, selector: app=diary, count: 1, every: true, where: { status.phase: Pending } }
       - objects: { kind: pv, name: local, where: { status.phase: Bound } }
     measures:
       last: { printed: was here }

@@ -1,6 +1,6 @@
 export default {
   title: 'This is what you built',
-  began: 'It began as one pod that said “{{words}}”. Now it has:',
+  began: '“{{words}}” began as one pod. Now it has:',
   parts: {
     image: 'your own page, in the image {{image}}',
     replicas: 'a load balancer, with {{replicas}} replicas behind it',

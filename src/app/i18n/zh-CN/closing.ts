@@ -1,6 +1,6 @@
 export default {
   title: '这就是你亲手建起来的网站',
-  began: '一开始，它只是一个会说“{{words}}”的 Pod。现在它有了：',
+  began: '“{{words}}”起初只是一个 Pod。现在它有了：',
   parts: {
     image: '你自己的网页，打包在镜像 {{image}} 里',
     replicas: '{{replicas}} 个副本，前面是负载均衡器',

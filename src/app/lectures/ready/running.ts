@@ -93,7 +93,6 @@ const STORAGE: Selection = {
   scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS },
   changes: {
     1: {
-      choice: 1,
       poll: vote(
         text('The pod is replaced on the same node. Where is Ann’s review?', 'Pod 在同一个节点上被替换，Ann 的评价在哪里？'),
         [text('Still on the node', '还在节点上'), text('An emptyDir is deleted with its pod.', 'emptyDir 会随 Pod 一起删除。')],

@@ -1,12 +1,12 @@
 id: check-crash-loop
 revision: 2
-# Each variant has another mistake: in the command, in the name of a key, or in the image's tag.
+# Each variant has another mistake: in the name of a key, in the command, or in the image's tag.
 variables:
-  PROGRAM: [redis-servre, redis-server, redis-server]
-  KEY: [size, siez, size]
+  PROGRAM: [redis-server, redis-start, redis-server]
+  KEY: [memory, size, size]
   TAG: [7, 7, 77]
-  WRONG: [redis-servre, 'key: siez', 'redis:77']
-  RIGHT: [redis-server, 'key: size', 'redis:7']
+  WRONG: ['key: memory', redis-start, 'redis:77']
+  RIGHT: ['key: size', redis-server, 'redis:7']
 title:
   en: 'Check: find the mistake'
   zh-CN: 检验：找出错误

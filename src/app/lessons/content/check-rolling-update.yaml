@@ -70,8 +70,8 @@ tasks:
     solution:
       apply: $APP.yaml
       replace:
-        - &image { from: 'nginx:1.27', to: 'nginx:1.28' }
         - &rolling { from: 'type: Recreate', to: 'type: RollingUpdate' }
+        - &image { from: 'nginx:1.27', to: 'nginx:1.28' }
     alternatives:
       - { apply: $APP.yaml, replace: [*image, { from: "  strategy:\n    type: Recreate\n", to: '' }] }
     nearMisses:

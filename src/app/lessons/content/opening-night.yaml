@@ -24,6 +24,7 @@ setup:
   - run: kubectl cordon node-2
   - run: kubectl delete pods -l app=uploads
   - run: kubectl uncordon node-2
+  - run: kubectl exec deployment/uploads -- sh -c 'echo Five stars > /uploads/review'
 
 tasks:
   - title: { en: '8 pm: the doors open', zh-CN: 晚上八点，开门迎客 }
@@ -43,7 +44,7 @@ tasks:
         text:
           en: Your pods cannot serve 450 visits a second. How many would it take?
           zh-CN: 现有的 Pod 接待不了每秒 450 次访问。算一算，需要几个？
-      - when: { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 6 } } } }
+      - when: &tooMany { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 6 } } } }
         text:
           en: That is more pods than you need, and than you can pay for so far.
           zh-CN: 用不了这么多 Pod，眼下你也付不起。
@@ -52,7 +53,7 @@ tasks:
           zh-CN: '在 `site.yaml` 里，把 Deployment `site` 改成 `replicas: 5`。应用之后，点击**再试一次**。'
     goal:
       - &lossless { traffic: { service: site, rate: { min: 450 }, failed: { max: 0 }, since: task } }
-      - objects: { kind: deployment, name: site, where: { spec.replicas: { max: 5 } } }
+      - &five { objects: { kind: deployment, name: site, where: { spec.replicas: { max: 5 } } } }
     solution:
       apply: site.yaml
       set: { Deployment/site: { spec.replicas: 5 } }
@@ -62,8 +63,8 @@ tasks:
       - actions: { run: kubectl scale deployment site --replicas=4 }
       - actions: { run: kubectl scale deployment site --replicas=7 }
     learned:
-      en: Everyone was served. Business is good, so you can now afford eight pods.
-      zh-CN: 每位访客都接待到了。生意不错，现在你最多用得起八个 Pod。
+      en: Everyone was served.
+      zh-CN: 每位访客都接待到了。
 
   - title: { en: '9 pm: all is well', zh-CN: 晚上九点，一切顺利 }
     ask:
@@ -71,38 +72,48 @@ tasks:
       zh-CN: 人潮还没散，你的同事又有了新点子。
     events:
       - run: kubectl set image deployment/site site=student/site:hotfix
-        says: { en: They release a version that crashes., zh-CN: 同事发布了一个一启动就崩溃的版本。 }
+        says:
+          en: 'They release a version that crashes. By default, a Deployment has `strategy: {rollingUpdate: {maxUnavailable: 25%}}`, and stops a good pod for it.'
+          zh-CN: '同事发布了一个一启动就崩溃的版本。Deployment 默认的设置是 `strategy: {rollingUpdate: {maxUnavailable: 25%}}`，会为它停掉一个正常的 Pod。'
       - run: sleep 20
     tryAgain: changes
     wanted:
-      en: No visit fails, with at most eight replicas.
-      zh-CN: 最多用八个副本，不让一次访问失败。
+      en: No visit fails, with the same five replicas.
+      zh-CN: 仍然只用五个副本，不让一次访问失败。
     hints:
       - &lostReplicas
         when: *tooFew
         text:
           en: The Deployment now has too few replicas. Applying `site.yaml` also sets the number that is written there.
           zh-CN: 现在 Deployment 的副本太少了。应用 `site.yaml` 时，副本数也会变成文件里写的那个。
+      - when: { ran: { command: rollout undo } }
+        text:
+          en: Rolling back ends the trouble, but visits have failed by then. Prepare the Deployment, so that none does.
+          zh-CN: 回滚能结束故障，可那时已经有访问失败了。请事先设置好 Deployment，让访问一次也不失败。
+      - when: *tooMany
+        text:
+          en: A spare pod would work, but you cannot pay for one yet.
+          zh-CN: 多留一个 Pod 也行得通，只是眼下你还付不起。
       - text:
-          en: The broken pods are not ready, so they get no visits. But count the good ones. By default, an update may stop a quarter of them at once.
-          zh-CN: 坏掉的 Pod 没有就绪，收不到访问。可是数一数正常的还剩几个：默认情况下，更新一开始就可以停掉其中的四分之一。
+          en: The crowd needs all five good pods. How many may an update stop before a new one is ready?
+          zh-CN: 这么多访客，五个正常的 Pod 一个也少不得。那么新 Pod 就绪之前，更新最多可以停掉几个？
       - text:
-          en: 'Keep a spare replica, or add `strategy: {rollingUpdate: {maxUnavailable: 0}}` below `replicas`. Apply, and press **Try again**.'
-          zh-CN: '可以多留一个副本，也可以在 `replicas` 下面加上 `strategy: {rollingUpdate: {maxUnavailable: 0}}`。应用之后，点击**再试一次**。'
+          en: 'In `site.yaml`, add `strategy: {rollingUpdate: {maxUnavailable: 0}}` below `replicas`. Apply, and press **Try again**.'
+          zh-CN: '在 `site.yaml` 的 `replicas` 下面加上 `strategy: {rollingUpdate: {maxUnavailable: 0}}`。应用之后，点击**再试一次**。'
     goal:
       - *lossless
-      - &affordable { objects: { kind: deployment, name: site, where: { spec.replicas: { max: 8 } } } }
+      - *five
     solution:
       apply: site.yaml
       set: { Deployment/site: { spec.strategy.rollingUpdate.maxUnavailable: 0 } }
     alternatives:
-      - run: kubectl scale deployment site --replicas=6
+      - run: kubectl patch deployment site -p '{"spec":{"strategy":{"rollingUpdate":{"maxUnavailable":"10%"}}}}'
     nearMisses:
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.strategy.rollingUpdate.maxSurge: 3 } } }
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 3, spec.strategy.rollingUpdate.maxUnavailable: 0 } } }
     learned:
-      en: The broken pods got no visits, and enough good ones stayed.
-      zh-CN: 坏掉的 Pod 没有收到访问，正常的 Pod 也留够了。
+      en: The broken pods got no visits, and all five good ones stayed.
+      zh-CN: 坏掉的 Pod 没有收到访问，五个正常的 Pod 也都留下了。
 
   - title: { en: '10 pm: clean up', zh-CN: 晚上十点，收拾残局 }
     ask:
@@ -137,8 +148,8 @@ tasks:
 
   - title: { en: '11 pm: one hour to go', zh-CN: 晚上十一点，最后一小时 }
     ask:
-      en: What else could go wrong?
-      zh-CN: 还能出什么事呢？
+      en: Business is good, so you can afford more pods. What else could go wrong?
+      zh-CN: 生意不错，你用得起更多的 Pod 了。还能出什么事呢？
     events:
       - fault: { type: nodeStop, node: node-2 }
         says:
@@ -147,8 +158,8 @@ tasks:
       - run: sleep 60
     tryAgain: changes
     wanted:
-      en: After the first minute, no visit fails. At most eight replicas.
-      zh-CN: 最多用八个副本，一分钟之后不再有访问失败。
+      en: After the first minute, no visit fails, with as few pods as that takes.
+      zh-CN: 用尽量少的 Pod，做到一分钟之后不再有访问失败。
     hints:
       - when:
           - events: { count: 2 }
@@ -156,6 +167,10 @@ tasks:
         text:
           en: On a real night, you would not know which node fails. Let your pods use all three.
           zh-CN: 现实中你不会知道哪个节点要出故障，请让 Pod 用上全部三个节点。
+      - when: { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 9 } } } }
+        text:
+          en: That is more pods than you need. Five must remain when a node with a third of them is lost.
+          zh-CN: 用不了这么多 Pod。只要在失去大约三分之一之后，还能剩下五个就够了。
       - text:
           en: Kubernetes replaces a dead node’s pods only after five minutes. Until then, the other nodes’ pods must serve all 450 visits a second.
           zh-CN: Kubernetes 要过五分钟才替换故障节点上的 Pod。在这之前，每秒 450 次访问全得靠其他节点上的 Pod。
@@ -164,7 +179,7 @@ tasks:
           zh-CN: '有八个 Pod，不管哪个节点出故障，至少还剩五个。写上 `replicas: 8`，应用之后，点击**再试一次**。'
     goal:
       - traffic: { service: site, rate: { min: 450 }, failed: { max: 0 }, since: task, after: 60 }
-      - *affordable
+      - objects: { kind: deployment, name: site, where: { spec.replicas: { max: 8 } } }
       - *hit
     solution:
       apply: site.yaml
@@ -202,8 +217,8 @@ tasks:
       zh-CN: 它还开着。
 
 debrief:
-  en: Your site came through a crowd, a bad release and a lost node. Each time, you had prepared it.
-  zh-CN: 人潮、出错的发布、节点断电，你的网站都挺过来了。每一次，靠的都是你事先的准备。
+  en: Your site came through a crowd, a bad release and a lost node. Now it is ready for all three.
+  zh-CN: 人潮、出错的发布、节点断电，你的网站都挺过来了。再遇到这三件事，它已经有了准备。
 ability:
   en: Prepare a site for a bad night.
   zh-CN: 让网站提前为各种意外做好准备。

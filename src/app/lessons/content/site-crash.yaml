@@ -21,19 +21,20 @@ setup:
         text: |
           exec ngnix -g 'daemon off;'
   - run: docker push student/site:rush
+  - run: kubectl exec deployment/uploads -- sh -c 'echo Five stars > /uploads/review'
 
 tasks:
   - title: { en: A colleague meant well, zh-CN: 同事的一番好意 }
     ask:
-      en: 'Watch your visitors. If something goes wrong, ask Kubernetes: `$ kubectl events --types=Warning`'
-      zh-CN: 留意你的访客。要是出了问题，就问问 Kubernetes：`$ kubectl events --types=Warning`
+      en: 'When a container fails its **liveness probe**, the kubelet restarts it. If things go wrong, ask Kubernetes: `$ kubectl events --types=Warning`'
+      zh-CN: 容器没通过**存活探针**的检查，kubelet 就会重启它。要是出了问题，就问问 Kubernetes：`$ kubectl events --types=Warning`
     events:
       - apply: site.yaml
         says: { en: A colleague edits your `site.yaml`., zh-CN: 同事改了你的 `site.yaml`。 }
       - run: sleep 120
     wanted:
-      en: Find out why your containers restart.
-      zh-CN: 查出容器为什么会重启。
+      en: Enter the port at which the liveness probe fails.
+      zh-CN: 填上存活探针访问不通的那个端口。
     hints:
       - when: { ran: { command: describe } }
         text:
@@ -44,19 +45,15 @@ tasks:
           en: The log shows no error, so the program did not stop by itself.
           zh-CN: 日志里没有报错，说明程序不是自己退出的。
       - text:
-          en: Wait until the pods restart. Then type the command, and look for `Unhealthy`.
-          zh-CN: 等 Pod 开始重启之后再输入这条命令，找一找 `Unhealthy`。
+          en: Wait until the pods restart. Then type the command, and look for `Liveness`.
+          zh-CN: 等 Pod 开始重启之后再输入这条命令，找一找 `Liveness`。
     goal:
-      ran: { command: events|describe|get ev, output: { contains: Liveness probe failed } }
+      answer: { is: 8080 }
     solution:
       run: kubectl events --types=Warning
-    alternatives:
-      - run: kubectl get events
-    nearMisses:
-      - actions: { run: kubectl logs deployment/site }
     learned:
-      en: A **liveness probe** tests whether a container still works. This one fails, so the kubelet kills healthy containers.
-      zh-CN: '**存活探针**用来检查容器是否还正常。这个探针总是失败，kubelet 就把好好的容器杀死了。'
+      en: Nothing listens there, so the kubelet keeps killing healthy containers.
+      zh-CN: 没有程序监听这个端口，kubelet 就一次次把好好的容器杀死了。
 
   - title: { en: Stop the restarts, zh-CN: 让重启停下来 }
     ask:

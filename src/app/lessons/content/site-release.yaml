@@ -90,8 +90,8 @@ tasks:
 
   - title: { en: Make version 2, zh-CN: 制作第二个版本 }
     ask:
-      en: What is new in your shop? Say it in `index.html`, in a line that begins with `NEW`.
-      zh-CN: 你的网店有什么新消息？在 `index.html` 里加一行，以 `NEW` 开头。
+      en: What is new in your shop? Say it in `index.html`, in a line that begins with `NEW`, directly below the heading.
+      zh-CN: 你的网店有什么新消息？在 `index.html` 的标题正下方加一行，以 `NEW` 开头。
     wanted:
       en: The registry has your new page, as `student/site:v2`.
       zh-CN: 镜像仓库里有了新网页的镜像 `student/site:v2`。
@@ -151,8 +151,8 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:2' } } }
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:v2', spec.strategy: { type: Recreate, rollingUpdate: null } } } }
     learned:
-      en: For a while, both versions answered. Now only the new one does, and nobody was turned away.
-      zh-CN: 有一阵子，两个版本同时在应答。现在只剩新版本，而且没有一位访客被拒之门外。
+      en: 'For a while, both versions answered. Now only the new one does, and nobody was turned away. See the whole page: `open http://203.0.113.2`'
+      zh-CN: 有一阵子，两个版本同时在应答。现在只剩新版本，而且没有一位访客被拒之门外。看看完整的网页：`open http://203.0.113.2`
 
 debrief:
   en: A rolling update trusts every pod that is ready. A probe and a pause make that safe.

@@ -81,10 +81,10 @@ setup:
 tasks:
   - title: { en: Where is Ann’s review?, zh-CN: Ann 的评价去哪了 }
     ask:
-      en: Your site has a new part, `uploads`.
-      zh-CN: 你的网站多了一个部分：`uploads`。
+      en: Your site has a new part, `uploads`. Inside its pod, `ls` lists a folder.
+      zh-CN: 你的网站多了一个部分：`uploads`。在它的 Pod 里，`ls` 能列出目录中的文件。
     events:
-      - run: kubectl exec deployment/uploads -- sh -c 'echo Five stars > /uploads/ann'
+      - run: kubectl exec deployment/uploads -- sh -c 'echo Lovely > /uploads/ann'
         says: { en: Ann uploads a review., zh-CN: 顾客 Ann 上传了一条评价。 }
       - run: kubectl rollout restart deployment uploads
         says: { en: The pod is replaced., zh-CN: Pod 被换掉了。 }
@@ -93,8 +93,8 @@ tasks:
       zh-CN: 看看它的 `/uploads` 目录里有什么。
     hints:
       - text:
-          en: '`ls` lists a folder. Run it inside the pod.'
-          zh-CN: '`ls` 能列出目录里的文件，要在 Pod 里运行它。'
+          en: '`kubectl exec` runs a command inside a pod.'
+          zh-CN: '`kubectl exec` 能在 Pod 里运行命令。'
       - text:
           en: Type `$ kubectl exec deployment/uploads -- ls /uploads`
           zh-CN: 输入 `$ kubectl exec deployment/uploads -- ls /uploads`
@@ -151,8 +151,8 @@ tasks:
 
   - title: { en: Prove it, zh-CN: 证明给自己看 }
     ask:
-      en: 'Upload your own review: `$ kubectl exec deployment/uploads -- sh -c ''echo Delicious > /uploads/me''`'
-      zh-CN: '自己写一条评价上传：`$ kubectl exec deployment/uploads -- sh -c ''echo Delicious > /uploads/me''`'
+      en: 'Upload your own review: `$ kubectl exec deployment/uploads -- sh -c ''echo Five stars > /uploads/review''`'
+      zh-CN: '自己写一条评价上传：`$ kubectl exec deployment/uploads -- sh -c ''echo Five stars > /uploads/review''`'
     wanted:
       en: A new pod shows you that review.
       zh-CN: 在一个新 Pod 里读到这条评价。
@@ -161,23 +161,23 @@ tasks:
         entries: [1]
       - text: { en: Replace the pod, zh-CN: 换掉 Pod }
         entries: [2]
-      - text: { en: Read it, zh-CN: 读出评价 }
+      - text: { en: Read it with `cat`, zh-CN: 用 `cat` 读出评价 }
         entries: [3]
     hints:
       - text:
           en: 'One way to get a new pod: `$ kubectl delete pod -l app=uploads`'
           zh-CN: 想换一个新 Pod，可以输入 `$ kubectl delete pod -l app=uploads`
       - text:
-          en: Type `$ kubectl exec deployment/uploads -- cat /uploads/me`
-          zh-CN: 输入 `$ kubectl exec deployment/uploads -- cat /uploads/me`
+          en: Type `$ kubectl exec deployment/uploads -- cat /uploads/review`
+          zh-CN: 输入 `$ kubectl exec deployment/uploads -- cat /uploads/review`
     goal:
       - ran: { command: &write '> ?/uploads/', exitCode: 0 }
       - ran: { command: &replace 'delete|restart|drain|scale', since: *write, output: { contains: uploads } }
       - ran: { command: '(cat|ls) .*/uploads', since: *replace, output: { matches: '\S' }, exitCode: 0 }
     solution:
-      - &upload { run: "kubectl exec deployment/uploads -- sh -c 'echo Delicious > /uploads/me'" }
+      - &upload { run: "kubectl exec deployment/uploads -- sh -c 'echo Five stars > /uploads/review'" }
       - run: kubectl delete pod -l app=uploads
-      - &read { run: kubectl exec deployment/uploads -- cat /uploads/me }
+      - &read { run: kubectl exec deployment/uploads -- cat /uploads/review }
     nearMisses:
       - actions: [*upload, *read]
     learned:

@@ -7,7 +7,7 @@ import { PROMPT } from '../tools.ts';
 
 /** These verbs of kubectl, docker and helm look at something, or run a program inside a container. */
 const LOOKING_VERBS: ReadonlySet<string> = new Set(
-  'get describe explain auth kustomize diff logs top wait exec port-forward ps inspect images port list ls status history show search template lint'.split(
+  'get describe events explain auth kustomize diff logs top wait exec port-forward ps inspect images port list ls status history show search template lint'.split(
     ' ',
   ),
 );

@@ -1,5 +1,7 @@
 // Finds the student's changes that a lesson's texts do not expect. After one, a text may describe a cluster that the student does not have.
 import type { UserInput } from '#protocol/index.ts';
+import { eventActsOf } from '../events/events.ts';
+import { type Lesson, type Task, inputOf } from '../lesson.ts';
 import { changedBy, createdBy, deletedBy, mayBeLook, mentions, quotedInputs, solutionInputs, textOf, verbOf, wordsOf } from './actions.ts';
 import type { Run } from './actions.ts';
 import { isRestored } from './reversals.ts';
@@ -26,12 +28,16 @@ function forgetStepsTowards(solving: PastInput, changes: Map<string, readonly Pa
   for (const [name, runs] of changes) if (runs.every(isStep)) changes.delete(name);
 }
 
+/** A student may do what they have seen an event do. */
+const eventInputs = (task: Task, { files }: Lesson): readonly UserInput[] =>
+  task.kind === 'deed' ? eventActsOf(task).map((act) => inputOf(act, files)) : [];
+
 type LessonSoFar = Pick<OpenTask, 'lesson' | 'at' | 'cluster'>;
 
 /** Returns the names of what the student has deleted, changed or broken besides the actions of the tasks up to `at`. */
 export async function findOwnChanges({ lesson, at, cluster }: LessonSoFar, inputs: readonly PastInput[]): Promise<readonly string[]> {
   const tasks = lesson.tasks.slice(0, at + 1);
-  const given = tasks.flatMap((task, index) => [...solutionInputs(lesson, index), ...quotedInputs(task)]);
+  const given = tasks.flatMap((task, index) => [...solutionInputs(lesson, index), ...quotedInputs(task), ...eventInputs(task, lesson)]);
   const verbs = new Set(given.map(verbOf));
   const asked = [...given.map(textOf), ...tasks.map(({ ask }) => ask.en)].join('\n');
 

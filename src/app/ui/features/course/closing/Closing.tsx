@@ -8,6 +8,7 @@ import { DEFAULT_CHOICES } from '#app/lessons/site/site.ts';
 import { currentSite, storedSite } from '#app/lessons/site/store.ts';
 import { openLessonMenu } from '#app/ui/actions/course-menu.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
+import { showTaskTools } from '#app/ui/actions/layout.ts';
 import { restartLesson } from '#app/ui/actions/start-lesson.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { Icon } from '#app/ui/kit/Icon.tsx';
@@ -28,6 +29,8 @@ export function Closing({ lesson }: { readonly lesson: Lesson }): React.JSX.Elem
   const [clusterId, setClusterId] = useState<string>();
   const [isTakingHome, setTakingHome] = useState(false);
 
+  // The browser still has the page that the student opened in the last task.
+  useEffect(() => showTaskTools(['browser']), []);
   useEffect(() => {
     keepSite(lesson, site, name).then(setClusterId, reportFailure);
   }, [lesson, site, name]);
