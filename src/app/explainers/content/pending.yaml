@@ -178,7 +178,7 @@ stops:
     label: { en: Free the CPUs, zh-CN: 腾出 CPU }
     do:
       - run: kubectl delete pod batch
-    view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
+    view: { name: scheduling, section: board, without: [ lanes ] }
     subject: [ nodes//node-3 ]
     says:
       en: The scheduler tries again by itself, and the copy goes to node-3.

@@ -215,7 +215,7 @@ stops:
       zh-CN: '[mail](pods/default/mail) 赶不走任何人，因为正在运行的 Pod 和它一样重要。现在删掉 `api`，空出一个节点，而 [batch](pods/default/batch) 等得更久。'
     do:
       - run: kubectl delete pod api
-    view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
+    view: { name: scheduling, section: board, without: [ lanes ] }
     subject: [ pods/default/mail ]
     says:
       en: The free node goes to mail, and batch keeps waiting.
@@ -230,11 +230,11 @@ stops:
       zh-CN: '`mail` 的活干完了，我们把它删掉。还在等的只剩 [batch](pods/default/batch)。调度器会不会空着节点，留给以后更重要的 Pod？'
     do:
       - run: kubectl delete pod mail
-    view: { name: scheduling, section: board, without: [ lanes ], lastStep: 3 }
+    view: { name: scheduling, section: board, without: [ lanes ] }
     subject: [ pods/default/batch ]
     says:
-      en: No room is saved for later. batch runs, and the cluster is full again.
-      zh-CN: 空位不会留着等人。batch 运行起来，集群又满了。
+      en: 'The node is not kept free: batch gets it, and the cluster is full again.'
+      zh-CN: 节点不会空着等人：batch 得到了它，集群又满了。
     goal:
       objects: { kind: pods, selector: app=batch, where: { spec.nodeName: { exists: true } }, count: 1 }
 

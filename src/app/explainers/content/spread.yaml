@@ -58,8 +58,8 @@ thumbnail: 3
 stops:
   - name: { en: A fourth copy must keep the zones even, zh-CN: 第四个副本不能破坏均衡 }
     text:
-      en: 'A power cut can take out a whole building of machines, a **zone**. So your site should run in both of ours. A **topology spread constraint** makes that a rule: no zone may get ahead of another by more than `maxSkew` pods. Add [a fourth copy](#decision-pod). The large [node-3](nodes//node-3) has by far the most room.'
-      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该两个可用区里都有。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。配置最高的 [node-3](nodes//node-3) 空位最多。
+      en: 'A power cut can take out a whole building of machines, a **zone**. So your site should run in both of ours. A **topology spread constraint** makes that a rule: no zone may get ahead of another by more than `maxSkew` pods. Add [a fourth copy](#decision-pod). It tries [every node](nodes//*), and the emptiest of those that the rule allows gets it.'
+      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该两个可用区里都有。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。它会试遍[各个节点](nodes//*)，最后去约束允许的节点里最空的那个。
     keywords: [topologySpreadConstraints, topologyKey, didn't match pod topology spread constraints]
     do:
       - { apply: site.yaml, replace: [{ from: 'replicas: 3', to: 'replicas: 4' }] }

@@ -151,8 +151,8 @@ stops:
 
   - name: { en: A toleration, zh-CN: 容忍度 }
     text:
-      en: The team’s own pods need a way in. A **toleration** in a pod names a taint that it will put up with. [Their pod report](#decision-pod) has one for the taint of [node-2](nodes//node-2).
-      zh-CN: 数据团队自己的 Pod 总得进得去。在 Pod 里写上**容忍度**，就表示它不介意某个污点。[他们的 Pod report](#decision-pod) 就容忍 [node-2](nodes//node-2) 的污点。
+      en: The team’s own pods need a way in. A **toleration** in a pod names a taint that it will put up with. [Their pod report](#decision-pod) has one for the taint of [node-2](nodes//node-2). Watch the filter, and then the scores.
+      zh-CN: 数据团队自己的 Pod 总得进得去。在 Pod 里写上**容忍度**，就表示它不介意某个污点。[他们的 Pod report](#decision-pod) 就容忍 [node-2](nodes//node-2) 的污点。先看过滤，再看打分。
     poll:
       question:
         en: report tolerates the taint of node-2. Where may it run?

@@ -17,7 +17,7 @@ import { MoveNodes } from './MoveNodes.tsx';
 import { NodeTally } from './NodeTally.tsx';
 import { type Needs, type ShownStep, needsOf, shownStep } from './shown-step.ts';
 import { useBoardVersions } from './useBoardVersions.ts';
-import { usePlacement } from './usePlacement.ts';
+import { useMoveMotion } from './useMoveMotion.ts';
 import styles from './Board.module.css';
 
 /** The room that the bars of a large cluster do not get, in px of the scene. */
@@ -86,7 +86,7 @@ export function BoardPicture({ board, step, frame, room, hasFoot = false, onRule
   const needs = useMemo(() => needsOf(board), [board]);
   const shown = shownStep({ board, step, frame }, needs, useBoardVersions(board));
   const { event, grouping, removals } = shown;
-  const queue = usePlacement(step.last);
+  const queue = useMoveMotion(step.last);
 
   const isPlacement = event?.type === 'placed' && event.attempt !== undefined;
   const isFirstInQueue = isPlacement || (event?.type !== 'queued' && event?.pod?.node === '');

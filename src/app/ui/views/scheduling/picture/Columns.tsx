@@ -11,7 +11,6 @@ import { Pod } from '#app/ui/diagram/Pod.tsx';
 import type { SceneNode } from '#app/scenes/scheduling/scene.ts';
 import { type PodDrawing, podProps } from './PodTiles.tsx';
 import { Shape } from '#app/ui/diagram/shapes/Shape.tsx';
-import { useTravellingViewStep } from '#app/ui/diagram/useProgress.ts';
 import { type PodContents, usePodContents } from './usePodContents.ts';
 import styles from './Picture.module.css';
 
@@ -145,6 +144,7 @@ function PodBlock(props: BlockProps): React.JSX.Element {
   return (
     <Pod
       className={styles['block']}
+      data-block
       title={t('picture.requests', { name: blockName(block), amount: comparedAmount({ resource, request }, amount) })}
       style={{ height: `${(100 * Math.min(amount, OVERFLOW * top - below)) / top}%` }}
       {...rest}
@@ -192,10 +192,7 @@ function Column({ scene, ...scale }: Props): React.JSX.Element {
   // The outline would answer a question about whether the pod fits.
   const isAsking = useViewRules((rules) => rules.isAsking);
   const hasGhost = !isAsking && (!scene.rejection || lacksRoom) && request > 0 && ghost.workload !== '';
-  // The outline is on its way to the node in the first step, and has not failed before it is there.
-  const { event } = useTravellingViewStep() ?? {};
-  const isTrying = event?.type === 'viewStep' && event.index === 1;
-  const isTooLarge = !isAsking && !isTrying && lacksRoom && request > free && scene.victims.length === 0;
+  const isTooLarge = !isAsking && lacksRoom && request > free && scene.victims.length === 0;
   const isChosen = scene.verdict === 'chosen';
   const percent = (amount: number): string => `${(100 * amount) / top}%`;
 

@@ -22,7 +22,7 @@ import { BoardContext, Slots } from './Target.tsx';
 import { Tiles } from './Tiles.tsx';
 import { NodeGrid } from './Stage.tsx';
 import { useTravellingViewStep } from '../../../diagram/useProgress.ts';
-import { useArrival } from './useArrival.ts';
+import { useArrival, useIsArriving } from './useArrival.ts';
 import styles from './Picture.module.css';
 
 interface Props {
@@ -76,6 +76,10 @@ function useShortNames(nodes: FoundAttempt['nodes'], letters: number): ReadonlyM
   );
 }
 
+const hasCard = ({ nodes }: Region, cards: readonly SceneNode[]): boolean => nodes.some((each) => cards.includes(each));
+
+const untried = ({ node }: SceneNode): SceneNode => ({ node, verdict: 'pending', victims: [] });
+
 /** Adds the labels that a puzzle's board shows to those that the pod asks about. */
 function withLabels(scene: SceneNode, known: readonly Pick<SceneNode['node'], 'name' | 'labels'>[] = []): SceneNode {
   const labels = { ...known.find(({ name }) => name === scene.node.name)?.labels, ...scene.node.labels };
@@ -114,6 +118,7 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const names = useShortNames(found.nodes, layout.nameLetters);
   const cluster = useArrival(onResize ? undefined : step.kind);
   const isTrying = useTravellingViewStep() !== undefined && step.kind === 'filter';
+  const isArriving = useIsArriving(step.kind);
 
   const tops = useTops(frame, onResize !== undefined);
   const ghost = { ...ghostOf(found, tops), resources, others, letters, thinShare, onResize };
@@ -121,11 +126,10 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
   const regions = hasRegions && (tiles || !keepsNodeOrder(found, hasOwnRules, isOwnSlide)) ? regionsOf(found, scene) : [];
   // A zone of one node says no more than that node's label, unless it has a count or a disk.
   const areZonesTelling = countsPods || Boolean(found.volumes?.length) || regions.length < scene.length;
-  const zones =
-    cards.length > cardsPerRow || !areZonesTelling ? [] : regions.filter(({ nodes }) => nodes.some((each) => cards.includes(each)));
+  const zones = cards.length > cardsPerRow || !areZonesTelling ? [] : regions.filter((region) => hasCard(region, cards));
   const zoneOf = ({ node }: SceneNode): Region | undefined => zones.find(({ name }) => name === (node.region ?? ''));
   // The class has seen each rule's lines in its own step.
-  const links = ruleLinks(frame, isOwnSlide && step.kind === 'result' ? [] : cards);
+  const links = ruleLinks(frame, isArriving || (isOwnSlide && step.kind === 'result') ? [] : cards);
   const hasSmallTiles = cards.some(({ node }) => node.residents.length >= namedPods + Number(node.name !== found.attempt.node));
   const look: DecisionLook = { frame, ghost, hasColumns, countsPods, hasSmallTiles, isExample, isShort: layout.isShort };
 
@@ -135,7 +139,7 @@ export function Nodes({ frame, room, isExample, onResize, guess, onGuess }: Prop
       <DecisionNode
         key={name}
         {...look}
-        scene={withoutZonalVolumes(withLabels(each, board?.nodes), found, zoneOf(each))}
+        scene={withoutZonalVolumes(withLabels(isArriving ? untried(each) : each, board?.nodes), found, zoneOf(each))}
         name={names.get(name) ?? name}
         linked={links.get(name)?.evidence}
         isGuess={guess === name}

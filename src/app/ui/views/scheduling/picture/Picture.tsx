@@ -23,7 +23,7 @@ import { WhatIfButtons, usePodControls } from '../edit/EditButtons.tsx';
 import { EditableContext, setRequest, useEditor } from '../edit/editor.ts';
 import { useChoices, useLinkedEdits, useWhatIf } from '../edit/useWhatIf.ts';
 import { DecisionSteps } from '../timeline/TimelineSteps.tsx';
-import { useCaption, useStepNames, useStepTitle } from './labels.ts';
+import { useCaption, useNumberedName, useStepNames, useStepTitle } from './labels.ts';
 import { Moment } from './Moment.tsx';
 import { Nodes } from './Nodes.tsx';
 import { Queue } from './Queue.tsx';
@@ -95,10 +95,13 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
   ) : (
     <Queue keys={queue} current={queue.indexOf(pod)} />
   );
+  const podName = useNumberedName(found, queue);
   const after = (
     <>
       {hasNotes && isUnplaced && !found.attempt.preemption?.nominated ? (
-        <Note tone="bad">{isSlide ? 'Pending' : t('picture.pending')}</Note>
+        <Note tone="bad" className={styles['pending']}>
+          {isSlide ? 'Pending' : t('picture.pending')}
+        </Note>
       ) : (
         hasNotes && !isExample && !isWhatIf && <Moment atUs={found.atUs} pod={pod} />
       )}
@@ -109,6 +112,7 @@ function Band({ actual, messageId, queue, frame: { found, step }, room }: BandPr
     <SchedulerBand room={room} before={place} after={after}>
       <WaitingPod
         found={found}
+        name={podName}
         step={step}
         controls={controls}
         highlight={isUnplaced ? 'refused' : undefined}
@@ -139,12 +143,13 @@ const Scene = memo(function Scene({ actual, found, landing, messageId, queue }: 
   const [isResult, isWhatIf, isExample] = [frame.step.kind === 'result', mode === 'whatIf', messageId === EXAMPLE_ATTEMPT];
   const verdict =
     isResult && guess && (guess === node || detail?.best.includes(guess) ? t('picture.right') : t('picture.wrong', { node: guess }));
-  const caption = [useCaption(captionOf(frame)), verdict].filter(Boolean).join(' ');
+  const podName = useNumberedName(found, queue);
+  const caption = [useCaption(captionOf(frame), podName), verdict].filter(Boolean).join(' ');
   const isPending = useWorld(({ model }) => model.pods.get(pod)?.node === '') && isResult && !node && !preemption?.nominated;
   const place = queue.indexOf(pod);
   const nextPod = place === -1 || mode !== 'watch' || (isFollowing && isPlaying) ? undefined : queue[place + 1];
   const names = useStepNames(found, steps);
-  const title = useStepTitle(frame, names[index] ?? '');
+  const title = useStepTitle(frame, names[index] ?? '', podName);
 
   const onResize = isWhatIf ? (resource: Resource, amount: number) => setRequest(actual, resource, amount) : undefined;
   const canvas = (

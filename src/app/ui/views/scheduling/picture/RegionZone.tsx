@@ -5,6 +5,7 @@ import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import { KindIcon } from '#app/ui/diagram/icons.tsx';
 import { NodeZone } from './Stage.tsx';
+import { useIsArriving } from './useArrival.ts';
 import styles from './Picture.module.css';
 
 interface Props {
@@ -17,6 +18,7 @@ export const diskAnchor = (region: string, claim: string): string => `disk ${reg
 function Heading({ frame: { step, found }, region: { name, nodes, count, limit } }: Props): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const isSlide = useViewRules((rules) => rules.isSlide);
+  const isUntried = useIsArriving(step.kind) || step.kind === 'start';
   const isChosen = nodes.some(({ verdict }) => verdict === 'chosen');
   // Spreading by host name makes each node a region.
   const isNode = nodes[0]?.node.name === name;
@@ -33,7 +35,7 @@ function Heading({ frame: { step, found }, region: { name, nodes, count, limit }
         <Chip
           className={styles['skew']}
           tone={limit.skew > limit.max ? 'bad' : 'good'}
-          style={{ visibility: step.kind === 'start' ? 'hidden' : 'visible' }}
+          style={{ visibility: isUntried ? 'hidden' : 'visible' }}
         >
           {isSlide ? t('picture.shortSkew', { ...limit, sign: limit.skew > limit.max ? '>' : '≤' }) : t('picture.skew', limit)}
         </Chip>

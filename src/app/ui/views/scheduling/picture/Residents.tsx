@@ -11,6 +11,7 @@ import { useViewRules } from '#app/ui/actions/useViewRules.ts';
 import { Chip, Note } from '#app/ui/diagram/Card.tsx';
 import type { Ghost } from './Columns.tsx';
 import { type PodDrawing, PodTiles } from './PodTiles.tsx';
+import { useIsArriving } from './useArrival.ts';
 import { usePodContents } from './usePodContents.ts';
 import styles from './Picture.module.css';
 
@@ -66,24 +67,25 @@ interface ResidentsProps extends Props {
   readonly incoming: Pick<PodDrawing, 'key' | 'workload'>;
 }
 
-/** All pods of a node as tiles, and the new one on the node that gets it. */
+/** All pods of a node as tiles, and the new one while it tries the node, or once the node gets it. */
 export function Residents({ scene, step, isSmall, incoming: { key, workload } }: ResidentsProps): React.JSX.Element {
   const { t } = useTranslation('scheduling');
   const { containers, version } = usePodContents(key);
-  const arrival: PodDrawing = {
+  const isArriving = useIsArriving(step?.kind);
+  const outline: PodDrawing = {
     key: `${key} `,
     workload,
     title: titleOf(key, workload),
-    look: podLook('Creating', false),
+    look: podLook('Pending', false),
     contents: { containers, version },
-    highlight: 'now',
-    notes: [t('picture.placed')],
     attributes: { 'data-incoming': 'none' },
   };
+  const placed: PodDrawing = { ...outline, look: podLook('Creating', false), highlight: 'now', notes: [t('picture.placed')] };
   const isChosen = scene.verdict === 'chosen';
+  const incoming = isChosen ? [placed] : isArriving ? [outline] : [];
 
   return (
-    <PodTiles className={styles['pods']} isSmall={isSmall} pods={[...drawingsOf(scene, step, t), ...(isChosen ? [arrival] : [])]}>
+    <PodTiles className={styles['pods']} isSmall={isSmall} pods={[...drawingsOf(scene, step, t), ...incoming]}>
       {!isChosen && <Absence scene={scene} />}
     </PodTiles>
   );

@@ -87,13 +87,15 @@ export interface PodControls {
 
 interface Props extends React.HTMLAttributes<HTMLElement> {
   readonly found: AskingPod;
+  /** Replaces the pod's own name. */
+  readonly name?: string | undefined;
   readonly step?: SceneStep | undefined;
   readonly highlight?: Highlight | undefined;
   readonly controls?: PodControls | undefined;
 }
 
 /** The pod to be placed, with what it asks for. Its rules come last, so that their links to the nodes cross no text. */
-export function WaitingPod({ found, step, controls, children, ...rest }: Props): React.JSX.Element {
+export function WaitingPod({ found, name, step, controls, children, ...rest }: Props): React.JSX.Element {
   const tags = podTags(found, step);
   const isRule = ({ plugin, code }: CardTag): boolean => plugin !== undefined || code === 'priority';
   const rules = tags.filter(isRule);
@@ -115,7 +117,7 @@ export function WaitingPod({ found, step, controls, children, ...rest }: Props):
       {...rest}
     >
       <Shape kind="record" />
-      <b>{found.pod.metadata.name}</b>
+      <b>{name ?? found.pod.metadata.name}</b>
       {controls ? controls.requests(amounts) : <Tags tags={amounts} />}
       {children}
       {(rules.length > 0 || controls) && (
