@@ -95,7 +95,7 @@ test('the class chooses the words of its site, keeps them over a reload, and tak
   await expect(seat.getByTestId('seat-verdict')).toContainText('would have done the same');
 
   await page.keyboard.press('PageDown');
-  await expect(page.getByTestId('demo-name')).toHaveText('Now the real controller does it', { timeout: 60_000 });
+  await expect(page.getByTestId('demo-name')).toContainText('the real controller', { timeout: 60_000 });
   await expect(seat).toBeHidden();
 });
 

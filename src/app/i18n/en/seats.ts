@@ -54,6 +54,7 @@ export default {
     playing: 'The cluster is at work…',
     idle: 'Nothing to do. Wait for what happens next.',
     free: 'Nothing to do. Change the cluster, such as by deleting a pod.',
+    done: 'Your job is done.',
     lost: 'The part has been stopped or restarted, and your seat with it.',
     over: 'The round is over.',
     left: 'The real part is at work again.',

@@ -22,8 +22,11 @@ const POD: Selection = {
   scene: APPLICATION,
   changes: {
     1: {
-      name: text('The pod site, with the containers web and helper', 'Pod site，里面有容器 web 和 helper'),
-      says: text('The green shell is the pod. Its two containers run on one node.', '绿色的外壳就是 Pod，里面的两个容器同在一个节点上。'),
+      name: text('One pod, with two containers', '一个 Pod，两个容器'),
+      says: text(
+        'The green shell is the pod. helper writes our page, and web serves it.',
+        '绿色的外壳就是 Pod。helper 写出网页，web 把它提供给访客。',
+      ),
     },
   },
 };
@@ -34,14 +37,14 @@ const DEPLOYMENT: Selection = {
   scene: PLAIN_CLUSTER,
   changes: {
     1: {
-      name: text('The API server stores our wish', 'API 服务器存下我们的要求'),
+      name: text('We send the file to the cluster’s API server', '把文件发给集群的 API 服务器'),
       poll: 'none',
-      says: text('The Deployment wants three pods. None exists yet.', 'Deployment 要三个 Pod，现在一个也没有。'),
+      says: text('It stores the Deployment, which wants three pods. None exists yet.', '它存下了 Deployment：要三个 Pod，现在一个也没有。'),
       subject: ['deployments.apps/default/site'],
     },
     2: {
       name: text('A controller creates the pods', '控制器创建 Pod'),
-      says: text('Three pods now exist, as records. They have no node yet.', '三个 Pod 有了，但只是记录，还没有节点。'),
+      says: text('The three pods have no node yet, so they wait at the scheduler.', '三个 Pod 还没有节点，都在调度器那里等着。'),
       subject: SITE_PODS,
     },
     4: {
@@ -56,8 +59,11 @@ const DEPLOYMENT: Selection = {
     },
     6: {
       name: text('Each node starts its pod', '各节点启动自己的 Pod'),
-      says: text('The kubelet, the agent on each node, has started the container.', '每个节点上的代理 kubelet 启动了容器。'),
-      subject: SITE_PODS,
+      says: text(
+        'The wheel on each node is its agent, the kubelet. It starts the container.',
+        '每个节点上的舵轮是它的代理 kubelet，容器由它启动。',
+      ),
+      subject: ['kubelet/*'],
     },
   },
 };
@@ -66,6 +72,13 @@ const SERVICE: Selection = {
   steps: [1, 4],
   changes: {
     opening: { scene: { layers: ['addresses'] } },
+    1: {
+      name: text('A Service: one address for all three', 'Service：三个 Pod 共用的一个地址'),
+      says: text(
+        'It sends visitors to the pods with the label app=site, its endpoints.',
+        '它把访客转给带有标签 app=site 的 Pod，也就是它的端点。',
+      ),
+    },
     4: {
       poll: vote(
         text('A pod is replaced, and gets a new address. What must visitors do?', '一个 Pod 被替换，地址变了。访客需要做什么？'),
@@ -90,13 +103,16 @@ const HEALING: Selection = {
       scene: { ...PLAIN_CLUSTER, ...ringed('default/$POD(site@node-2)'), without: ['lanes', 'control-plane'] },
     },
     3: {
+      says: text('It also counts two where three are wanted, and creates a new pod.', '它也数出要三个、只有两个，于是新建了一个 Pod。'),
+      subject: ['newPods', 'kube-controller-manager'],
+      scene: PLAIN_CLUSTER,
       seat: {
         name: text('A pod is deleted, and you are the controller', '一个 Pod 被删了，你们来当控制器'),
         says: text(
           'site wants three pods, and has two. Nothing happens unless you act.',
           'site 要三个 Pod，现在只有两个。你们不动手，就什么也不会发生。',
         ),
-        returnName: text('The same moment again, with the real controller', '回到同一时刻，换真正的控制器来做'),
+        returnName: text('We rewind, and the real controller has its turn', '倒回去，换真正的控制器来做'),
       },
     },
     4: {
@@ -109,12 +125,16 @@ const HEALING: Selection = {
         [text('It is marked as lost', '它被标为失联')],
         [text('It leaves the cluster', '它被移出集群'), text('The node might come back.', '节点也许还会恢复。')],
       ),
+      says: text(
+        'One visit in three fails, until node-2 is marked as lost: NotReady.',
+        '三次访问就有一次失败，直到 node-2 被标为失联：NotReady。',
+      ),
     },
     5: {
       name: text('Five minutes later', '又过了五分钟'),
       says: text(
-        'Kubernetes gives up that pod, and starts a new one on another node.',
-        'Kubernetes 放弃那个 Pod，在别的节点上启动一个新的。',
+        'The lost pod is given up, or evicted. A new one runs on another node.',
+        '失联的 Pod 被放弃，也就是驱逐。新的 Pod 在别的节点上运行。',
       ),
       scene: PLAIN_CLUSTER,
     },

@@ -1,6 +1,6 @@
 // The steps of the lecture “Traffic”.
 import type { ChapterScene } from '#protocol/index.ts';
-import { APPLICATION, PLAIN_CLUSTER, type Selection, type SelectionsOf, ringed, text, vote } from './selection.ts';
+import { APPLICATION, PLAIN_CLUSTER, type Selection, type SelectionsOf, text, vote } from './selection.ts';
 
 const LABEL_LIST: ChapterScene = { view: 'apps', section: 'labels' };
 
@@ -37,7 +37,6 @@ const NAMES: Selection = {
     },
     3: {
       says: text('DNS looks in guest’s own namespace, team, which has no site.', 'DNS 在 guest 自己的命名空间 team 里找，那里没有 site。'),
-      scene: ringed('team/guest'),
     },
     4: { poll: 'none', name: text('We stop DNS', '停掉 DNS'), scene: { layers: [], without: ['namespaces'] } },
   },
@@ -58,17 +57,13 @@ const TYPES: Selection = {
   },
 };
 
-const RULE_LIST: ChapterScene = { view: 'apps', section: 'objects' };
-
 const INGRESS: Selection = {
   steps: [1, 2, 3, 4],
   scene: APPLICATION,
   changes: {
-    1: { scene: RULE_LIST },
     2: {
       name: text('We install an Ingress controller', '装上 Ingress 控制器'),
-      says: text('Now the Ingress has a public address, and its rules are carried out.', '现在 Ingress 有了对外的地址，规则也生效了。'),
-      scene: RULE_LIST,
+      says: text('The controller carries the rules out, and a visitor gets in.', '控制器执行这些规则，访客就进来了。'),
     },
     3: {
       poll: 'none',
@@ -89,7 +84,7 @@ const PROBES: Selection = {
     },
     2: {
       question: text('The copy on node-1 fails its readiness probe. What happens to it?', 'node-1 上的副本没通过就绪探针，它会怎样？'),
-      scene: { cause: { kind: 'none' }, ...ringed('default/readiness') },
+      scene: { cause: { kind: 'none' } },
     },
     3: {
       name: text('The copy on node-2 fails its liveness probe', 'node-2 上的副本没通过存活探针'),

@@ -7,6 +7,7 @@ import { hasMainButton, useLesson } from '#app/lessons/state.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { amountsText } from '#app/scenes/seats/amounts.ts';
 import { type OfferedMove, offeredMoves } from '#app/scenes/seats/moves.ts';
+import { currentMode } from '#app/state/mode.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import type { KnownNode, SeatState } from '#protocol/seats.ts';
 import { closeRound, hasOwnCluster, openRound } from '../../actions/seat-rounds.ts';
@@ -28,7 +29,9 @@ function questionOf(seat: SeatState, isAtWork: boolean, isPlaying: boolean, t: T
   if (hasWork) return t(`ask.${knowledge.part}`, { name: item && 'name' in item ? shortPodName(item.name) : '' });
   if (isWatchBehind) return t('ask.behind');
   if (isPlaying) return t('ask.playing');
-  return t(round !== undefined || seat.hasEvents ? 'ask.idle' : 'ask.free');
+  if (round !== undefined || seat.hasEvents) return t('ask.idle');
+  // A lecture's class has no way to change the cluster.
+  return t(currentMode().name === 'demo' ? 'ask.done' : 'ask.free');
 }
 
 function nodeFacts({ free, taints, labels, pods }: KnownNode, t: Translate): string {
