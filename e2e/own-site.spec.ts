@@ -13,10 +13,11 @@ const CHOICES = { words: `Ada's "茶": <b>$5 🍵`, nodePort: 31_234 };
 const expectWordsIn = (page: Page, testId: string, words = CHOICES.words) =>
   expect(page.getByTestId(testId).getByTestId('visitor-window')).toHaveAttribute('title', new RegExp(words.replace('$', '\\$')));
 
-async function finishFirstTask(page: Page, id: string) {
+async function finishTasks(page: Page, id: string, count: number) {
   await setSpeed(page, 'beats 256');
   const lesson = await lessonOnSite(page, id, CHOICES);
-  await new Student(page, lesson).finishTask(lesson.tasks[0]!);
+  const student = new Student(page, lesson);
+  for (const task of lesson.tasks.slice(0, count)) await student.finishTask(task);
 }
 
 test(
@@ -24,23 +25,26 @@ test(
   steps({
     'its words and port go into a later lesson, for which they are given what it needs': async (page) => {
       await openLessonAt(page, '?lesson=site-start&lang=en');
-      await finishFirstTask(page, 'site-start');
+      await finishTasks(page, 'site-start', 1);
 
       await openLessonAt(page, '?lesson=site-service&lang=en');
       await expect(page.getByTestId('site-note')).toContainText('This topic needs your site in a Deployment');
       await page.getByTestId('site-show-own').click();
       await expect(page.getByTestId('monaco-editor')).toContainText('kind: Pod');
       await page.getByTestId('file-tab').filter({ hasText: 'site.yaml' }).click();
-      await finishFirstTask(page, 'site-service');
+      await finishTasks(page, 'site-service', 3);
       await expect.poll(async () => (await storedSiteOf(page)).choices).toEqual(CHOICES);
     },
     'a hand-in is marked from its own start': async (page) => {
       await page.getByTestId('mark-files').setInputFiles(await handIn(page, 'Ada'));
-      await expect(page.getByTestId('mark-solved')).toHaveText(/^1 \/ /);
+      await expect(page.getByTestId('mark-solved')).toHaveText(/^3 \/ /);
       await page.keyboard.press('Escape');
     },
     'its visitors’ window is in sight in every view': async (page) => {
       await openLessonAt(page, '?lesson=site-healing&lang=en');
+      // The page first restores the last lesson, which has a window too.
+      await expect(page.getByTestId('lesson-title')).toHaveText('Keep your site alive');
+      await page.locator('[data-main]').waitFor();
       await expectWordsIn(page, 'panel-stage');
       await expect(page.getByTestId('visitor-address')).toContainText(':31234');
 

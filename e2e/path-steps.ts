@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { type Question, paragraphsOf } from '#app/explainers/explainer.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import { CORE_PATH, checkLessonId } from '#app/lessons/content/course.ts';
-import { type Lesson, withStart } from '#app/lessons/lesson.ts';
+import type { Lesson } from '#app/lessons/lesson.ts';
 import { enterSite } from '#app/lessons/site/entry.ts';
 import { DEFAULT_CHOICES, type SiteChoices } from '#app/lessons/site/site.ts';
 import { type StoredSite, checkStoredSite } from '#app/lessons/site/store.ts';
@@ -47,16 +47,23 @@ export async function storedSiteOf(page: Page): Promise<StoredSite> {
   return checkStoredSite(JSON.parse(await page.evaluate(() => localStorage.getItem('wheelhouse.lessons.site') ?? '{}')));
 }
 
-/** Returns a lesson with the student's site. Its solutions write `choices` where the student is first asked for their words or port. */
+/** Returns the fields that a student sets by choice: a draft of their words in the first lesson, and words and port when visitors first come. */
+function chosenFields(id: string, { words, nodePort }: SiteChoices) {
+  if (id === CORE_PATH[0]) return { at: 0, set: { 'Pod/site': { 'spec.containers[0].env[0].value': `${words} soon` } } };
+  if (id !== 'site-service') return undefined;
+
+  const page = { 'spec.template.spec.containers[0].env[0].value': words };
+  return { at: 2, set: { 'Deployment/site': page, 'Service/site': { 'spec.ports[0].nodePort': nodePort } } };
+}
+
+/** Returns a lesson with the student's site. Its solutions write `choices` where the student is asked for their words or port. */
 export async function lessonOnSite(page: Page, id: string, choices: SiteChoices): Promise<Lesson> {
   const standard = readLesson(id);
   const lesson = enterSite(standard, await storedSiteOf(page), new Set())?.lesson ?? standard;
-  const start = lesson.site?.start;
-  if (id !== CORE_PATH[0])
-    return start && lesson.site?.stage === 'deployment' ? withStart(lesson, { ...start, nodePort: choices.nodePort }) : lesson;
+  const chosen = chosenFields(id, choices);
 
-  const writing = { apply: 'site.yaml', edits: { set: { 'Pod/site': { 'spec.containers[0].env[0].value': choices.words } } } };
-  return { ...lesson, tasks: lesson.tasks.map((task, at) => (at === 0 ? { ...task, solution: [writing] } : task)) };
+  const solution = [{ apply: 'site.yaml', edits: { set: chosen?.set } }];
+  return { ...lesson, tasks: lesson.tasks.map((task, at) => (at === chosen?.at && task.kind === 'deed' ? { ...task, solution } : task)) };
 }
 
 export async function practise(page: Page, id: string, choices = DEFAULT_CHOICES): Promise<void> {
