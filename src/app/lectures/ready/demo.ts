@@ -73,8 +73,11 @@ function chosenStops(explainer: Explainer, selection: Selection): readonly Stop[
   const last = explainer.stops.findLastIndex((_, index) => isChosen(index));
 
   // A stop without a paragraph prepares the next one.
-  const isLeftOut = (stop: Stop, index: number): boolean =>
-    index < last && stop.text !== undefined && !isChosen(index) && changesCluster(stop);
+  const isPassedOver = (stop: Stop, index: number): boolean => index < last && stop.text !== undefined && !isChosen(index);
+  const firstLeftOut = explainer.stops.findIndex((stop, index) => isPassedOver(stop, index) && changesCluster(stop));
+
+  // A later paragraph may tell the rest of a change that is left out.
+  const isLeftOut = (stop: Stop, index: number): boolean => firstLeftOut >= 0 && index >= firstLeftOut && isPassedOver(stop, index);
   const stops = explainer.stops.some(isLeftOut) ? explainer.stops.slice(0, last + 1) : explainer.stops;
 
   return stops.flatMap((stop, index) => {
