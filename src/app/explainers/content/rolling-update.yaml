@@ -218,8 +218,8 @@ stops:
       en: Now we mistype the tag. Watch [the new pod](newPods), and compare the two strategies.
       zh-CN: 这次把镜像标签写错了。留意[新 Pod](newPods)，再比较一下两种更新策略。
     aside:
-      en: After ten minutes without progress, the Deployment reports `ProgressDeadlineExceeded`. It does nothing else about it.
-      zh-CN: 十分钟没有进展，Deployment 会报告 `ProgressDeadlineExceeded`，但也仅仅是报告而已。
+      en: After ten minutes without progress, the Deployment reports `ProgressDeadlineExceeded`. It does nothing else about it. The wait before another try is called a **back-off**.
+      zh-CN: 十分钟没有进展，Deployment 会报告 `ProgressDeadlineExceeded`，但也仅仅是报告而已。两次重试之间的等待叫**退避**。
     keywords: [ProgressDeadlineExceeded, exceeded its progress deadline, stuck rollout, 更新卡住]
     label: RollingUpdate
     note:

@@ -13,6 +13,7 @@ cluster:
     - { name: node-1, zone: zone-a }
     - { name: node-2, zone: zone-a }
     - { name: node-3, zone: zone-b, cpu: 32 }
+# The template has none of the reader's words, which would change the pods' names and with them the scheduler's ties.
 files:
   - name: site.yaml
     text: |
@@ -37,9 +38,6 @@ files:
             containers:
               - name: site
                 image: hashicorp/http-echo:1.0
-                env:
-                  - name: ECHO_TEXT
-                    value: Hello from my site
                 resources:
                   requests: {cpu: 500m}
       ---

@@ -198,6 +198,9 @@ stops:
     text:
       en: Spare pods do not help a part with a disk. We start [uploads](deployments.apps/default/uploads) on node-2, and pull the plug. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time. Kubernetes cannot tell a dead node from one that is cut off and still writing.
       zh-CN: 带磁盘的部分，多留几个 Pod 也没用。我们在 node-2 上启动 [uploads](deployments.apps/default/uploads)，再拔掉电源。[它的 PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
+    aside:
+      en: The new pod’s events call this a Multi-Attach error.
+      zh-CN: 在新 Pod 的事件里，这叫 Multi-Attach error。
     keywords: [Multi-Attach error for volume, FailedAttachVolume]
     note:
       en: We power off node-2, where the pod with the uploads runs. Kubernetes cannot tell a dead node from one that is cut off and still writes, so it leaves a ReadWriteOnce disk where it is. An administrator has to confirm that the node is off.

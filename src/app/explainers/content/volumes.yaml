@@ -203,8 +203,8 @@ stops:
       en: Ask for lasting storage with a **PersistentVolumeClaim**, or [claim](#cluster-claim).
       zh-CN: 想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
     aside:
-      en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed.
-      zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。
+      en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed. Until it has a volume, a claim is Pending.
+      zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。拿到卷之前，PVC 一直处于 Pending 状态。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - apply: claim.yaml
@@ -285,6 +285,9 @@ stops:
     text:
       en: Can [a second pod](pods/default/guest) share the storage from node-1? That depends on the **access mode** of [the claim](#cluster-claim). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
       zh-CN: node-1 上的[另一个 Pod](pods/default/guest) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
+    aside:
+      en: A pod that waits for a disk which another node holds gets a Multi-Attach error.
+      zh-CN: 磁盘被别的节点占着时，等待它的 Pod 会报 Multi-Attach error。
     keywords: [RWO, RWX, ROX, Multi-Attach error, 共享存储]
     label: ReadWriteOnce
     do:

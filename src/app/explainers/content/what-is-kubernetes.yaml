@@ -179,8 +179,8 @@ stops:
       en: node-1 is back. From now on you only change [the order](deployments.apps/default/site), and Kubernetes does the rest.
       zh-CN: node-1 恢复了。今后你只管修改[要求](deployments.apps/default/site)，其余的交给 Kubernetes。
     aside:
-      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master. Each new pod becomes an **endpoint** of the **Service**.
-      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 **Service** 的**端点**。
+      en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master. Each new pod becomes an **endpoint** of the **Service**. You change the order with the command **kubectl**.
+      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 **Service** 的**端点**。修改要求用的是 **kubectl** 命令。
     label: { en: More copies, zh-CN: 多运行几份 }
     do:
       - fault: { type: nodeStart, node: node-1 }

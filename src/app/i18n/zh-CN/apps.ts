@@ -142,7 +142,7 @@ export default {
       found: '调用来源：{{places}}',
       none: '未发现调用',
       unread: '未检查：{{places}}',
-      manifestOnly: '调用仅来自清单',
+      manifestOnly: '调用关系根据 YAML 推断',
       notRead: '未读取源码',
     },
     manifest: '清单',

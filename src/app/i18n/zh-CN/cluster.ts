@@ -135,7 +135,7 @@ export default {
     minutes: '{{minutes}} 分钟',
     outside: { registry: '镜像仓库', storage: '存储系统' },
     timePasses: '时间流逝',
-    recalled: '起因：{{actor}}',
+    recalled: '执行者：{{actor}}',
     probe: { liveness: 'kubelet 的存活探针', readiness: 'kubelet 的就绪探针', startup: 'kubelet 的启动探针' },
     actor: {
       kubelet: 'kubelet',

@@ -45,7 +45,7 @@ export default {
     nodeExists: '已有同名的节点。',
     seatUnavailable: '这个组件没有在运行，所以没有席位可坐。请先启动它。',
     seatNotTaken: '此刻你不在任何席位上。请先坐上一个席位。',
-    seatNoTarget: '你的席位还不知道有什么对象可以这样操作。请等待监视的消息，或换一步。',
+    seatNoTarget: '你的角色还不知道有什么对象可以这样操作。请等待监视的消息，或换一步。',
     podNotRunning: '此刻这个 Pod 不在任何节点上。',
     invalidConfiguration: '这份配置无效，调度器仍使用原来的配置：{{detail}}',
     watchedTrial: '这份拷贝只用来展示模拟的故障，不能修改，请先回到你自己的集群。',

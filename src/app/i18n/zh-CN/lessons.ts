@@ -28,7 +28,7 @@ export default {
     sendRequest: '发送请求',
     tryAgain: '再试一次',
     nextEvent: '看看会发生什么',
-    takeSeat: '坐上席位',
+    takeSeat: '开始扮演',
     seatMove: '请在上面选一步',
     faults: '打开故障菜单',
     usePicture: '请在视图中操作',

@@ -1,5 +1,5 @@
 export default {
-  title: '你的席位：{{part}}',
+  title: '你的角色：{{part}}',
   part: { controller: 'ReplicaSet 控制器', scheduler: '调度器', kubelet: 'kubelet' },
   job: {
     controller: '你在控制器管理器里工作。让 Pod 的数量符合期望。你只知道监视（推送给你的消息）告诉你的事。',
@@ -50,7 +50,7 @@ export default {
     idle: '现在无事可做。等待接下来发生的事。',
     free: '现在无事可做。改动一下集群，比如删除一个 Pod。',
     done: '你们的任务完成了。',
-    lost: '这个组件已被停止或重启，你的席位也随之失去。',
+    lost: '这个组件已被停止或重启，你的角色也随之失去。',
     over: '这一轮结束了。',
     left: '真正的组件恢复了工作。',
   },
@@ -124,7 +124,7 @@ export default {
     },
   },
   undo: '撤销',
-  leave: '离开席位',
+  leave: '结束扮演',
   again: '再玩一次',
   next: '下一轮',
   close: '关闭',

@@ -81,7 +81,7 @@ export default {
   browser: { open: '在浏览器中打开', noAddress: '这个对象还没有地址，浏览器无法打开它。' },
   panels: {
     lesson: '课程',
-    seat: '你的席位',
+    seat: '你的角色',
     sheet: '操作说明',
     editor: '编辑器',
     terminal: '终端',

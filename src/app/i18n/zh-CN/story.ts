@@ -499,7 +499,7 @@ export default {
     clusterCut: '断开 {{name}}',
     clusterRestore: '恢复连接 {{name}}',
     seat: '代替组件工作',
-    seatLeft: '离开席位',
+    seatLeft: '结束扮演',
     setting: '修改设置',
   },
   tour: {

@@ -11,7 +11,7 @@ about:
   en: Change the page of one container, and of no other.
   zh-CN: 只改一个容器的页面，不影响别的容器。
 cluster: { behaviorVersion: 12, nodes: 1 }
-view: { name: node, section: docker }
+view: cluster
 quiet: true
 nodeDetails: []
 

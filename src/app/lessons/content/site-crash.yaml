@@ -84,7 +84,7 @@ tasks:
       - actions: { run: kubectl delete pods -l app=site }
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].livenessProbe': null } } }
     learned:
-      en: Visits failed until the new pods were ready. These stay up.
+      en: Some visits failed until the new pods were ready. These stay up.
       zh-CN: 新 Pod 就绪之前，还有一些访问失败。现在它们不再重启了。
 
   - title: { en: You are the expert, zh-CN: 现在你是行家 }
