@@ -42,7 +42,13 @@ function overtaking(board: Element, scale: number): readonly Travel[] {
     { translate: '0 0', opacity: 1, zIndex: 1 },
   ];
   const givingWay = [{ translate: ahead }, { translate: ahead, offset: AT_QUEUE_END }, { translate: '0 0' }];
-  return [[first, arrival], ...passed.map((entry): Travel => [entry, givingWay])];
+  // The numbers of the places are true only at the end, and the notes would cross the pods.
+  const words = [...board.querySelectorAll('[data-queue-entry] > :not([data-testid=board-pod])')];
+  return [
+    [first, arrival],
+    ...passed.map((entry): Travel => [entry, givingWay]),
+    ...words.map((each): Travel => [each, [{ opacity: 0 }, { opacity: 0 }]]),
+  ];
 }
 
 /** A removed block fades to its outline. */
