@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import { type Question, paragraphsOf } from '#app/explainers/explainer.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import { CORE_PATH, checkLessonId } from '#app/lessons/content/course.ts';
+import type { ManifestEdits } from '#app/lessons/format/manifest-edits.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import { enterSite } from '#app/lessons/site/entry.ts';
 import { DEFAULT_CHOICES, type SiteChoices } from '#app/lessons/site/site.ts';
@@ -48,7 +49,7 @@ export async function storedSiteOf(page: Page): Promise<StoredSite> {
 }
 
 /** Returns the fields that a student sets by choice: a draft of their words in the first lesson, and words and port when visitors first come. */
-function chosenFields(id: string, { words, nodePort }: SiteChoices) {
+function chosenFields(id: string, { words, nodePort }: SiteChoices): { at: number; set: ManifestEdits['set'] } | undefined {
   if (id === CORE_PATH[0]) return { at: 0, set: { 'Pod/site': { 'spec.containers[0].env[0].value': `${words} soon` } } };
   if (id !== 'site-service') return undefined;
 

@@ -193,7 +193,7 @@ stops:
     play: [start]
     view: { name: cluster, layers: [inside, settings], without: [lanes], nodeDetails: [] }
     cause: none
-    subject: [variable:PRICE]
+    subject: [configmaps/default/site, visitorWindow]
     lines: |
       envFrom:
         - configMapRef: {name: site}

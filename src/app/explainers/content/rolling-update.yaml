@@ -151,8 +151,8 @@ stops:
     view: *cluster
     subject: [ newPods ]
     says:
-      en: One pod of v2 is added, while all three old pods serve.
-      zh-CN: 先加一个 v2 的 Pod，三个旧 Pod 照常服务。
+      en: A fourth pod starts, while all three old pods serve.
+      zh-CN: 先启动第四个 Pod，三个旧 Pod 照常服务。
     goal:
       - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v1', metadata.deletionTimestamp: { exists: false } } }
       - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': 'student/site:v2', spec.nodeName: { exists: true } } }

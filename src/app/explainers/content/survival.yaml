@@ -36,8 +36,6 @@ files:
                 env:
                   - name: ECHO_TEXT
                     value: Hello from my site
-                resources:
-                  limits: {cpu: 500m}
       ---
       apiVersion: v1
       kind: Service
@@ -106,7 +104,7 @@ stops:
     play: [visitorsSet]
     cause: none
     subject: [visitorWindow]
-    view: &plain { name: cluster, layers: [cpu-use], without: [lanes] }
+    view: &plain { name: cluster, without: [lanes] }
     says:
       en: 150 visitors come each second, and all are served.
       zh-CN: 每秒来 150 位访客，全都接待到了。
@@ -142,7 +140,7 @@ stops:
     until: wait_toleration
     play: &lost [nodeStop, nodeLost, wait_toleration]
     cause: none
-    view: &overTime { name: cluster, layers: [cpu-use] }
+    view: &overTime { name: cluster }
     subject: [visitorWindow]
     says:
       en: One pod cannot serve everyone. Visits fail for minutes.

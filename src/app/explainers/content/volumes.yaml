@@ -165,15 +165,15 @@ thumbnail: 4
 stops:
   - name: { en: A volume in the pod, zh-CN: Pod 里的卷 }
     text:
-      en: Ann left a review on [your page](#visitor-window). It went into [a volume](#sandbox-volume) of the simplest kind, an **emptyDir**. Then the pod is replaced.
-      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它存进了最简单的一种[卷](#sandbox-volume)，叫 **emptyDir**。随后，Pod 被换掉了。
+      en: Ann left a review on [your page](#visitor-window). It went into the simplest kind of volume, an **emptyDir**. Then [the pod](pods/default/site-*) is replaced.
+      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它存进了最简单的一种卷，叫 **emptyDir**。随后，[Pod](pods/default/site-*) 被换掉了。
     keywords: [emptyDir, hostPath, 存储卷, 数据卷]
     label: { en: new pod, zh-CN: 换 Pod }
     do:
       - run: kubectl delete pod $POD(site)
-    view: &inside { name: cluster, layers: [inside], without: [lanes, labels, zones, control-plane], nodeDetails: [] }
+    view: &storage { name: cluster, layers: [claims], without: [lanes, labels, zones] }
     cause: none
-    subject: [podVolume]
+    subject: [visitorWindow]
     lines: &emptyDir |
       volumes:
         - name: data
@@ -188,8 +188,8 @@ stops:
       - label: { en: only a new container, zh-CN: 只换容器 }
         do:
           - fault: { type: containerKill, namespace: default, pod: $POD(site), container: site }
-        view: *inside
-        subject: [podVolume]
+        view: *storage
+        subject: [visitorWindow]
         lines: *emptyDir
         play: [crash, restart]
         says:
@@ -208,7 +208,7 @@ stops:
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - apply: claim.yaml
-    view: &storage { name: cluster, layers: [inside, claims], without: [lanes, labels, zones, control-plane], nodeDetails: [] }
+    view: *storage
     cause: none
     subject: [claim]
     lines: |
@@ -324,16 +324,16 @@ stops:
   - name: { en: Reclaim policies, zh-CN: 回收策略 }
     deeper: true
     text:
-      en: Now we take the claim from the pods, delete it, and claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
-      zh-CN: 现在让 Pod 不再使用这个 PVC，把它删除，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
+      en: Now we delete the pods and the claim, and then claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
+      zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
     keywords: [Retain, Recycle, Released, persistentVolumeReclaimPolicy]
     label: Retain
     do:
       # The PV is named after the UID of its claim, which may change when an earlier action does.
       - run: kubectl patch pv pvc-27de0303-a9ab-4c0a-9ab0-5a965fbdf500 -p '{"spec":{"persistentVolumeReclaimPolicy":"Retain"}}'
-      - &withoutClaim { apply: site.yaml, replace: [{ from: 'persistentVolumeClaim: {claimName: data}', to: 'emptyDir: {}' }] }
+      - &closed { visitors: { service: site, rate: 0 } }
       - &deleteAll
-        run: kubectl delete pod/guest pvc/data
+        run: kubectl delete deployment/site pod/guest pvc/data
       - apply: claim.yaml
     view: *storage
     cause: none
@@ -347,7 +347,7 @@ stops:
     choices:
       - label: Delete
         cause: none
-        do: [*withoutClaim, *deleteAll, { apply: claim.yaml }]
+        do: [*closed, *deleteAll, { apply: claim.yaml }]
         subject: [claim]
         play: [gone, detach]
         says:
@@ -401,7 +401,7 @@ stops:
       - { when: { loss: node }, fault: { type: nodeStop, node: node-1 } }
       - { when: { loss: node }, run: 'kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute' }
       - run: kubectl exec deployment/diary -- cat /data/diary
-    view: { name: cluster, layers: [inside, claims], without: [lanes, labels, zones, control-plane], nodeDetails: [] }
+    view: { name: cluster, layers: [inside, claims], without: [lanes, labels, zones], nodeDetails: [] }
     output: true
     lines: |
       - name: data

@@ -17,7 +17,7 @@ const UPDATE: Selection = {
     1: { scene: APPLICATION },
     2: {
       question: text('We change the image from v1 to v2. What happens first?', '把镜像从 v1 改成 v2，第一步是什么？'),
-      scene: { view: 'apps', section: 'objects' },
+      scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS },
     },
     3: {
       name: text('Three rounds later', '三轮之后'),

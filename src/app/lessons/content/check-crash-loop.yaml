@@ -2,10 +2,10 @@ id: check-crash-loop
 revision: 2
 # Each variant has another mistake: in the name of a key, in the command, or in the image's tag.
 variables:
-  PROGRAM: [redis-server, redis-start, redis-server]
+  PROGRAM: [redis-server, redis-servre, redis-server]
   KEY: [memory, size, size]
   TAG: [7, 7, 77]
-  WRONG: ['key: memory', redis-start, 'redis:77']
+  WRONG: ['key: memory', redis-servre, 'redis:77']
   RIGHT: ['key: size', redis-server, 'redis:7']
 title:
   en: 'Check: find the mistake'

@@ -1,5 +1,5 @@
 // Code that calls `parseLesson` without loading anything first imports this file, so that a lesson can include a manifest or use the site.
-import { siteLessonOf } from '../site/lesson.ts';
+import * as site from '../site/lesson.ts';
 import { INCLUDES, includedText } from './includes.ts';
 import { manifestEdits } from './lazy-edits.ts';
 import { includes, siteLessons } from './lazy-modules.ts';
@@ -7,4 +7,4 @@ import * as edits from './manifest-edits.ts';
 
 includes.value = { INCLUDES, includedText };
 manifestEdits.value = edits;
-siteLessons.value = { siteLessonOf };
+siteLessons.value = site;
