@@ -41,7 +41,7 @@ test('a student goes through the whole core path with one button in one place, a
   await page.getByTestId('course-next').click();
 
   const card = { lesson: 'first-pod', revision: 2, task: 1, prediction: 0, streak: 0, reviews: 0, dueAt: 1 };
-  const places = new Set<string>();
+  const stepsByPlace = new Map<string, string[]>();
   for (const step of CORE_STEPS) {
     const id = idOfStep(step);
     const hasReview = step.kind === 'practise' && id === CORE_PATH[1];
@@ -52,8 +52,10 @@ test('a student goes through the whole core path with one button in one place, a
       await (step.kind === 'practise' ? practise(page, id, CHOICES) : { read, check }[step.kind](page, id));
       if (hasReview) await expectStanding(page, 2);
 
-      const onward = page.getByTestId(step === CORE_STEPS.at(-1) ? 'to-closing' : 'continue');
-      places.add(JSON.stringify(await onward.boundingBox()));
+      const onward = page.locator('[data-main]', { has: page.getByTestId('continue') });
+      if (step === CORE_STEPS.at(-1)) await expect(onward).toHaveAttribute('data-testid', 'to-closing');
+      const place = JSON.stringify(await onward.boundingBox());
+      stepsByPlace.set(place, [...(stepsByPlace.get(place) ?? []), `${step.kind} ${id}`]);
       await onward.click();
     });
   }
@@ -61,7 +63,8 @@ test('a student goes through the whole core path with one button in one place, a
   await expect(page.getByTestId('closing')).toBeVisible();
   expect(await page.getByTestId('visitor-window').getAttribute('title')).toContain(CHOICES.words);
   expect((await storedSiteOf(page)).left['opening-night']?.files[0]?.text).toContain(`nodePort: ${CHOICES.nodePort}`);
-  expect([places.size, loads]).toEqual([1, 0]);
+  expect([...stepsByPlace], 'the places of the main button, each with its steps').toHaveLength(1);
+  expect(loads).toBe(0);
 
   await page.getByTestId('lessons').click();
   await expect(page.getByTestId('course-progress')).toContainText(`${CORE_PATH.length} of ${LESSON_IDS.length} lessons finished`);
