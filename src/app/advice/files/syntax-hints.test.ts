@@ -53,6 +53,26 @@ describe("common syntax mistakes are found at kubectl's error line and fixed", (
   });
 });
 
+describe('text after a closing quote', () => {
+  test.each([
+    ['"Hello" there', '"Hello there"'],
+    ['"Hello"!  # a greeting', '"Hello!"  # a greeting'],
+    ['"Hello", world', '"Hello, world"'],
+    ['"Hello" at 9: come in', '"Hello at 9: come in"'],
+    ['"The "best" tea"', String.raw`"The \"best\" tea"`],
+    ["'Ada's tea'", "'Ada''s tea'"],
+  ])('%s becomes %s', (wrong, right) => {
+    const withValue = (value: string): string => SERVICE.replace('app: web', `app: ${value}`);
+    const sentence = 'Line 6 has text after its closing quote. The whole value must be inside one pair of quotes.';
+    expect(hintFor(withValue(wrong))).toBe(`6 ${sentence} ${withValue(right)}`);
+  });
+
+  test.each(['"web" # a comment', "'it''s'", String.raw`"a \" b"`])('is not seen in %s, above a line that is too far in', (value) => {
+    const text = SERVICE.replace('name: web', `name: ${value}`).replace('  labels:', '   labels:');
+    expect(hintFor(text)).toContain('must have the same indentation');
+  });
+});
+
 test('gives no hint for text that parses', () => {
   const refused = 'Invalid value: "“web”"';
   expect(findSyntaxHint(['args:', '  - key:value'], 2, refused)).toBeUndefined();

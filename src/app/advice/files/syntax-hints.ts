@@ -3,7 +3,7 @@ import type { Advice } from './documents.ts';
 import { adviceText } from '../texts.ts';
 
 interface Rule {
-  readonly kind: 'template' | 'gap' | 'reserved' | 'tag' | 'colon' | 'openQuote' | 'column';
+  readonly kind: 'template' | 'gap' | 'reserved' | 'tag' | 'colon' | 'openQuote' | 'afterQuote' | 'column';
   readonly pattern: RegExp;
   /** The rule applies only if kubectl's error matches, because such a line can otherwise be valid. */
   readonly said?: RegExp;
@@ -16,8 +16,25 @@ const KEY = String.raw` *(?:- +)*[\w./-]+`;
 const quoted = (line: string): string =>
   line.replace(/^([ -]*[\w./-]+: +)(.*?)\s*$/, (_, key: string, value: string) => `${key}${JSON.stringify(value)}`);
 
+const QUOTED = String.raw`"(?:\\.|[^"\\])*"|'(?:''|[^'])*'(?!')`;
+/** A quoted value may be followed by a comment, or by the punctuation of a list or an object in brackets. */
+const AFTER_QUOTE = new RegExp(
+  String.raw`^(?<head>${KEY}: +| *- +)(?<value>${QUOTED})(?![\s,\]}]*(?:#|$)|:)(?<rest>.*?)(?<comment> +#.*)?\s*$`,
+);
+
+/** Puts the whole value in one pair of quotes. If it already ends with its opening quote, the quotes within are part of the text. */
+function withOneQuotedValue(line: string): string {
+  const { head = '', value = '', rest = '', comment = '' } = AFTER_QUOTE.exec(line)?.groups ?? {};
+  const quote = value.charAt(0);
+  const added = rest.endsWith(quote) ? quote + rest.slice(0, -1) : rest;
+  const escaped = quote === '"' ? JSON.stringify(added).slice(1, -1) : added.replaceAll("'", "''");
+
+  return head + value.slice(0, -1) + escaped + quote + comment;
+}
+
 const rules: readonly Rule[] = [
   { kind: 'template', pattern: /(?<found>\{\{)/ },
+  { kind: 'afterQuote', pattern: AFTER_QUOTE, mend: withOneQuotedValue, said: /did not find expected|mapping values/ },
   { kind: 'gap', pattern: /^ *(?<found>-)[A-Za-z]/, mend: (line) => line.replace('-', '- ') },
   { kind: 'gap', pattern: new RegExp(String.raw`^${KEY}(?<found>:)[^\s:/]`), mend: (line) => line.replace(':', ': ') },
   { kind: 'reserved', pattern: /: +(?<found>[@`%])/, mend: quoted },

@@ -11,6 +11,7 @@ export default {
     tag: 'The image on line {{line}} has a space before its tag. Remove it.',
     colon: 'The value on line {{line}} contains a colon. Put it in quotes.',
     openQuote: 'The quote on line {{line}} is never closed.',
+    afterQuote: 'Line {{line}} has text after its closing quote. The whole value must be inside one pair of quotes.',
     column: 'Line {{line}} starts in column {{found}}. All fields of an object must have the same indentation.',
     mend: 'Fix',
     mendTitle: 'Changes the text. You can undo it.',

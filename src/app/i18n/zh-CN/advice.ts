@@ -11,6 +11,7 @@ export default {
     tag: '第 {{line}} 行的镜像名在冒号后面多了一个空格，请删掉它。',
     colon: '第 {{line}} 行的值里有冒号。请给它加上引号。',
     openQuote: '第 {{line}} 行的引号没有闭合。',
+    afterQuote: '第 {{line}} 行的右引号后面还有文字。整个值都要写在同一对引号里。',
     column: '第 {{line}} 行从第 {{found}} 列开始。同一个对象的字段必须缩进一致。',
     mend: '修正',
     mendTitle: '会修改文本，可以撤销。',
