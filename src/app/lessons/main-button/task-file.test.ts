@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { builtInLesson } from '../content/built-in.ts';
+import { CORE_PATH } from '../content/course.ts';
 import { LESSONS } from '../content/index.ts';
 import { type ActionTask, filesBefore, writtenFiles } from '../lesson.ts';
 import { filesToEdit, taskActions } from './task-actions.ts';
@@ -31,8 +32,22 @@ test('a task that applies files opens one that its solution writes', () => {
 test.each([
   ['site-service', 1, 'app: TODO'],
   ['site-deployment', 4, 'replicas: 1'],
+  ['site-labels', 2, 'ports:'],
 ])('%s, task %i opens at the line to edit', (id, number, line) => {
   const lesson = builtInLesson(id)!;
   const file = filesBefore(lesson, number - 1)[0]!;
   expect(file.text.split('\n')[firstLineOf(lesson.tasks[number - 1], file)! - 1]?.trim()).toBe(line);
+});
+
+test('every task of the core path whose solution changes the open file has a line to scroll to', () => {
+  const lessons = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
+  const withoutLine = lessons.flatMap((lesson) =>
+    lesson.tasks.flatMap((task, at) => {
+      const files = filesBefore(lesson, at);
+      const file = files.find(({ name }) => name === firstFileOf(lesson, at));
+      const isChanged = file && !filesBefore(lesson, at + 1).some(({ text }) => text === file.text);
+      return isChanged && firstLineOf(task, file) === undefined ? `${lesson.id}, task ${at + 1}` : [];
+    }),
+  );
+  expect(withoutLine).toEqual([]);
 });

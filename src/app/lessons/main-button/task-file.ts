@@ -1,6 +1,5 @@
 // Chooses the file that the editor shows when a task or a prediction opens.
 import type { FileText } from '#protocol/index.ts';
-import type { ManifestEdits } from '../format/manifest-edits.ts';
 import { type Lesson, type Task, type Text, writtenFiles } from '../lesson.ts';
 
 /** Returns the first of the lesson's files that a text names. */
@@ -17,23 +16,23 @@ export function firstFileOf(lesson: Pick<Lesson, 'files' | 'tasks'>, at: number)
   return fileNamedIn(task?.ask, { files }) ?? files[0]?.name ?? fileNamedIn(task?.ask, lesson);
 }
 
-/** Finds the fields that an action sets by their last key, without parsing the file: `spec.replicas` is the first `replicas:` of its kind. */
-function offsetsOfFields(set: ManifestEdits['set'] = {}, text: string): readonly number[] {
-  return Object.entries(set).flatMap(([object, fields]) => {
-    const start = text.indexOf(`kind: ${object.split('/')[0]}`);
-    return start < 0 ? [] : Object.keys(fields).map((path) => text.indexOf(` ${path.split('.').at(-1)}:`, start));
-  });
+/** Returns the index of the first line that the task's solution changes or adds, or -1. */
+function firstChangedIndex(task: Task | undefined, file: FileText): number {
+  const solution = task?.kind === 'deed' ? task.solution : [];
+  const ofFile = solution.filter((act) => !('apply' in act) || act.apply === file.name);
+  const written = ofFile.flatMap((act) => writtenFiles(act, [file])).find(({ text }) => text !== file.text);
+  const lines = file.text.split('\n');
+  const index = written?.text.split('\n').findIndex((line, at) => line !== lines[at]) ?? -1;
+
+  return Math.min(index, lines.length - 1);
 }
 
-/** Returns the line of a file that a task's text names, or else the first to change or to fill in. Lines count from 1. */
-export function firstLineOf(task: Task | undefined, { name, text }: FileText): number | undefined {
+/** Returns the line of a file that a task's text names, or else the first to fill in or to change. Lines count from 1. */
+export function firstLineOf(task: Task | undefined, file: FileText): number | undefined {
   const [, named] = /\blines? (\d+)/i.exec(task?.ask.en ?? '') ?? [];
   if (named !== undefined) return Number(named);
 
-  const solution = task?.kind === 'deed' ? task.solution : [];
-  const acts = solution.flatMap((act) => ('apply' in act && act.apply === name ? act : []));
-  const [changed] = acts.flatMap(({ changes = [] }) => changes);
-  const offsets = [text.indexOf(changed?.[0] ?? 'TODO'), ...acts.flatMap(({ edits }) => offsetsOfFields(edits?.set, text))];
-  const offset = offsets.find((each) => each >= 0);
-  return offset === undefined ? undefined : text.slice(0, offset).split('\n').length;
+  const blankIndex = file.text.split('\n').findIndex((line) => line.includes('TODO'));
+  const index = blankIndex >= 0 ? blankIndex : firstChangedIndex(task, file);
+  return index >= 0 ? index + 1 : undefined;
 }

@@ -143,9 +143,10 @@ function useAnswerMarks(editor: CodeEditor | undefined, file: EditorFile): void 
     if (editor === undefined || reveal?.fileId !== file.id) return;
     const { startLine, startColumn, endLine, endColumn } = reveal.range;
     const range = new monaco.Range(startLine, startColumn, endLine, endColumn);
-    editor.revealRangeInCenterIfOutsideViewport(range);
-    if (reveal.onlyScrolls) return;
+    // A line at the edge of the editor would leave no room for what is to be written below it.
+    if (reveal.onlyScrolls) return editor.revealRangeInCenter(range, monaco.editor.ScrollType.Immediate);
 
+    editor.revealRangeInCenterIfOutsideViewport(range);
     editor.setSelection(range);
     editor.focus();
   }, [editor, reveal, file.id]);
