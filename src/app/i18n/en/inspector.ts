@@ -479,7 +479,7 @@ export default {
     balancers: 'IP addresses, each with its Service and target nodes',
   },
   noExplanation: 'No decision was recorded for this message.',
-  yours: 'This was your action. Everything that follows started here.',
+  yours: 'This action came from outside the cluster. Everything that follows started here.',
   causes: 'Caused by',
   effects: 'Effects',
   content: 'Message content',

@@ -22,6 +22,7 @@ export default {
   client: {
     title: 'kubectl',
     with: 'with {{client}}',
+    others: 'Others',
     hint: 'You: what you apply becomes requests to the API server.',
     busy: 'Awaiting response',
   },

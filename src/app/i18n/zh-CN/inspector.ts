@@ -392,7 +392,7 @@ export default {
     balancers: '地址，以及各自背后的 Service 和转往的节点',
   },
   noExplanation: '这条消息没有对应的决策记录。',
-  yours: '这是你的操作，后续消息都由它引发。',
+  yours: '这个操作来自集群之外，后续消息都由它引发。',
   causes: '起因',
   effects: '后续',
   content: '消息内容',

@@ -19,7 +19,13 @@ export default {
     noPods: '没有 Pod',
     noNode: '尚未分配节点',
   },
-  client: { title: 'kubectl', with: '使用 {{client}}', hint: '你的操作从这里发出：应用文件就是向 API 服务器发送请求。', busy: '等待响应' },
+  client: {
+    others: '别人',
+    title: 'kubectl',
+    with: '使用 {{client}}',
+    hint: '你的操作从这里发出：应用文件就是向 API 服务器发送请求。',
+    busy: '等待响应',
+  },
   etcd: {
     hint: '保存全部对象的存储，只有 API 服务器能访问。',
     revision: '版本 {{revision}}',

@@ -4,8 +4,9 @@ import { useTranslation } from 'react-i18next';
 import { kindOf } from '#lib/kubernetes/actor-id.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import { API_EXPLORER } from '#protocol/explorers.ts';
-import type { ObjectSummary } from '#protocol/index.ts';
+import type { ObjectSummary, UserInput } from '#protocol/index.ts';
 import { useShown } from '#app/state/shown.ts';
+import type { WorldState } from '#app/state/store.ts';
 import { identityOf } from '#app/state/identity.ts';
 import type { Stored } from '#app/scenes/flow/stored.ts';
 import { ApiServerCard } from './ApiServerCard.tsx';
@@ -37,7 +38,10 @@ export function ComponentCard({ data }: NodeProps): React.JSX.Element {
   return <Drawn {...props} />;
 }
 
-/** The user, and the command that is waiting for its response. */
+const lastInputOf = ({ inputs, position }: WorldState['model']): UserInput | undefined =>
+  inputs.findLast((given) => given.position <= position)?.input;
+
+/** The user or, during a lesson's event, someone else, and the command that is waiting for its response. */
 function ClientCard({ actor, scene }: CardData): React.JSX.Element {
   const { t } = useTranslation('stage');
   const command = useShown(({ model }) => {
@@ -45,8 +49,9 @@ function ClientCard({ actor, scene }: CardData): React.JSX.Element {
     const input = running && model.inputs[running.inputIndex]?.input;
     return input?.type === 'kubectl' ? [...(input.program ? [input.program] : []), ...input.args].join(' ') : '';
   });
+  const isEvent = useShown(({ model }) => lastInputOf(model)?.event !== undefined);
   const otherClient = useShown(({ model }) => {
-    const input = model.inputs.findLast(({ position }) => position <= model.position)?.input;
+    const input = lastInputOf(model);
     if (input?.type === 'kubectl' && input.program === 'helm') return 'helm';
     return input?.type === 'request' && input.http.headers['user-agent'] === API_EXPLORER ? 'HTTP' : undefined;
   });
@@ -56,8 +61,9 @@ function ClientCard({ actor, scene }: CardData): React.JSX.Element {
     </span>
   );
   const client = otherClient ?? t('client.title');
+  const who = t(isEvent ? 'client.others' : 'purpose.kubectl');
   // The low variant has room for one word on each line.
-  const [title, purpose] = scene.variant === 'low' ? [client, t('purpose.kubectl')] : [t('purpose.kubectl'), t('client.with', { client })];
+  const [title, purpose] = scene.variant === 'low' ? [client, who] : [who, t('client.with', { client })];
   return (
     <Card
       actor={actor}
