@@ -60,7 +60,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
     await main.click();
 
     await expect(main).toHaveText('Now power off a node');
-    for (const id of ['undo', 'faults', 'fact-pods', 'clock', 'pace']) await expect(page.getByTestId(id)).toBeVisible();
+    for (const id of ['undo', 'faults', 'fact-pods', 'clock', 'pace', 'first-lesson']) await expect(page.getByTestId(id)).toBeVisible();
     await settled(page);
     expect(await boxesOf(page, fixed)).toEqual(before);
     await expectAccessible(page);
