@@ -10,6 +10,7 @@ import {
   PREPARING,
   lastChanged,
 } from '#app/state/clusters/cluster.ts';
+import { useClock, whenClockRests } from '#app/state/clock.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { createCluster, saveCluster, saveLessonProgress } from '#app/state/clusters/open.ts';
 import { markAtRest, releasePause, setGuide, setPassedSteps } from '#app/state/playback.ts';
@@ -450,11 +451,17 @@ function showCheck({ lastCheck, solvedAt }: TaskPlayback): void {
   showSolved(solvedAt);
 }
 
+const setSolved = (): void => useLesson.setState({ solved: true, feedback: undefined, localLine: undefined });
+
 function showSolved(solvedAt: Moment | undefined): void {
   const { solved, prediction } = useLesson.getState();
   if (!solvedAt || solved || prediction) return;
   record({ solvedAt: anchor(solvedAt, useWorld.getState().model.inputs) });
-  useLesson.setState({ solved: true, feedback: undefined, localLine: undefined });
+
+  // The picture may still be on its way to the moment at which the goal holds.
+  if (!useClock.getState().isRunning) return setSolved();
+  const asked = rules;
+  void whenClockRests().then(() => asked === rules && setSolved());
 }
 
 /** The cluster changes with every message, so checks are throttled. */
