@@ -33,6 +33,8 @@ export interface LessonState {
   readonly feedback: Feedback | undefined;
   /** The judgement is being worked out. */
   readonly isJudging: boolean;
+  /** The student has skipped to the result of one of the task's events, so the rest are not played either. */
+  readonly skipsEvents: boolean;
   /** The student's last action, if it was a line that ran in the terminal alone, and so is no input of the cluster. */
   readonly localLine: LocalLine | undefined;
   /** Whether each of the task's steps holds. */
@@ -62,6 +64,7 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
   isBusy: false,
   feedback: undefined,
   isJudging: false,
+  skipsEvents: false,
   localLine: undefined,
   steps: [],
   items: [],
@@ -74,6 +77,8 @@ export const TASK_START: Omit<LessonState, 'lesson' | 'at'> = {
 };
 
 export const useLesson = create<LessonState>()(() => ({ lesson: undefined, at: 0, ...TASK_START }));
+
+export const setSkipsEvents = (skipsEvents: boolean): void => useLesson.setState({ skipsEvents });
 
 export const setLessonBusy = (isBusy: boolean): void => useLesson.setState({ isBusy });
 export const setFeedback = (feedback: Feedback | undefined): void => useLesson.setState({ feedback });

@@ -87,3 +87,16 @@ describe('a second "Skip to result"', () => {
     expect(await skipAfterCreate(inTurn)).toEqual(expected);
   });
 });
+
+test('"Skip to result" in a lesson plays an action that was given at the outcome of the one before', async () => {
+  onTestFinished(() => setGuide(undefined));
+  await world.reset(configOf(1));
+  world.setLevel('story');
+  setGuide(async (isAtRest) => (isAtRest ? 'rest' : 'play'));
+
+  for (const [inputIndex, name] of ['web', 'shop'].entries()) {
+    await world.input({ type: 'kubectl', args: ['create', 'deployment', name, '--image=nginx:1.27'], files: [] }, false);
+    await world.skipToResult();
+    expect(useWorld.getState().frame).toMatchObject({ inputIndex, result: 'done' });
+  }
+});

@@ -29,6 +29,13 @@ export const captionPacer = new CaptionPacer();
 const isStory = (): boolean => useWorld.getState().level === 'story';
 const isAtOutcome = (): boolean => useWorld.getState().frame?.result !== undefined;
 
+/** The outcome of one action stays on screen until the first step of the next has been played. */
+function isAtLatestOutcome(): boolean {
+  const { frame, model } = useWorld.getState();
+  const isInputUnplayed = !model.quiet && model.inputs.at(-1)?.position === model.position;
+  return isAtOutcome() && !(isInputUnplayed && frame?.inputIndex !== model.inputs.length - 1);
+}
+
 /** Whether time passes in a cluster at rest, because the open browser keeps reloading. */
 export const isClockRunning = ({ isReloading, status, playing, held, model }: WorldState): boolean =>
   isReloading && status === 'ready' && !playing && !held && model.position >= model.endPosition;
@@ -386,7 +393,7 @@ export const playback = {
     // A second skip would add a move to the one that is under way, and so pass the outcome or the lesson's hold.
     if (isSkipping()) return;
 
-    const wasUnderWay = player.isPlaying && !isAtOutcome();
+    const wasUnderWay = player.isPlaying && !isAtLatestOutcome();
     pauseForInteraction();
     hurryClock();
     const mine = (skipping = Symbol('skip'));
@@ -396,9 +403,9 @@ export const playback = {
         .query({ type: 'storyStep' })
         .catch(() => undefined);
     // The lesson may already want to hold here.
-    let verdict: Verdict | undefined = !isAtOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
+    let verdict: Verdict | undefined = !isAtLatestOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
     // In a lesson, a skip goes on from an outcome only if the task waits for something later.
-    if ((wasUnderWay || currentGuide()) && isAtOutcome() && verdict === 'play') verdict = await askGuide(true);
+    if ((wasUnderWay || currentGuide()) && isAtLatestOutcome() && verdict === 'play') verdict = await askGuide(true);
     while (verdict === 'play' && skipping === mine)
       verdict = (await moveStory(currentGuide() ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
     if (skipping !== mine) return;

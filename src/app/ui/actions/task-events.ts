@@ -2,7 +2,7 @@
 import { dueEvents } from '#app/lessons/events/events.ts';
 import { type Act, filesBefore, inputOf } from '#app/lessons/lesson.ts';
 import { currentContext } from '#app/lessons/progress.ts';
-import { type LessonState, setFeedback, setLessonBusy, useLesson } from '#app/lessons/state.ts';
+import { type LessonState, setFeedback, setLessonBusy, setSkipsEvents, useLesson } from '#app/lessons/state.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { markAtRest } from '#app/state/playback.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
@@ -24,9 +24,11 @@ export async function giveNextEvent(): Promise<void> {
   const act = nextEvent(state, useWorld.getState());
   if (!state.lesson || !act || isGiving) return;
 
+  const { skipsEvents } = state;
   isGiving = true;
   try {
-    await world.input(inputOf(act, filesBefore(state.lesson, state.at)));
+    const isGiven = await world.input(inputOf(act, filesBefore(state.lesson, state.at)), !skipsEvents);
+    if (isGiven && skipsEvents) await world.skipToResult();
   } finally {
     isGiving = false;
   }
@@ -42,6 +44,7 @@ export async function rewindTry(): Promise<void> {
   const isOpen = (): boolean => useCluster.getState().generation === generation;
   setLessonBusy(true);
   setFeedback(undefined);
+  setSkipsEvents(false);
   try {
     world.pause();
     const { rewindOf } = await import('#app/lessons/events/rewind.ts');

@@ -14,6 +14,8 @@ import { Words } from './Words.tsx';
 const EVENT_DELAY_MS = 1_500;
 /** A task that the student is to prepare for can be read before its first event. */
 const READING_DELAY_MS = 6_000;
+/** After a skip, the lesson's check still has time to begin, and to find that the try is lost. */
+const SKIPPED_DELAY_MS = 500;
 
 /** Gives the next event whenever playback has come to rest by itself, at the newest moment. */
 export function useTaskEvents(): void {
@@ -26,6 +28,7 @@ export function useTaskEvents(): void {
   });
 
   const seen = useRef(new WeakSet<Act>());
+  const { skipsEvents } = state;
   const task = state.lesson?.tasks[state.at];
   const isPreparedFor = task?.kind === 'deed' && task.tryAgain === 'changes';
 
@@ -34,9 +37,10 @@ export function useTaskEvents(): void {
 
     const isUnread = isPreparedFor && due.event?.index === 0 && !seen.current.has(due);
     seen.current.add(due);
-    const timer = setTimeout(() => void giveNextEvent().catch(reportFailure), isUnread ? READING_DELAY_MS : EVENT_DELAY_MS);
+    const delayMs = isUnread ? READING_DELAY_MS : EVENT_DELAY_MS;
+    const timer = setTimeout(() => void giveNextEvent().catch(reportFailure), skipsEvents ? SKIPPED_DELAY_MS : delayMs);
     return () => clearTimeout(timer);
-  }, [due, isPreparedFor]);
+  }, [due, isPreparedFor, skipsEvents]);
 }
 
 export function TaskEvents({ task }: { readonly task: ActionTask }): React.ReactNode {

@@ -7,6 +7,7 @@ import { actionToRepeat, nextAction } from '#app/lessons/main-button/next-action
 import { type TaskAction, filesToEdit, taskActions } from '#app/lessons/main-button/task-actions.ts';
 import { useIsHidden, useLesson } from '#app/lessons/state.ts';
 import type { Tool } from '#app/lessons/tools.ts';
+import { isSkipping } from '#app/state/playback.ts';
 import { useWorld, world } from '#app/state/store.ts';
 import { useViews } from '#app/state/views.ts';
 import { isQuiet } from '#protocol/index.ts';
@@ -60,7 +61,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   const edited = useEditedAction(actions, lesson);
   const playback = useWorld(playbackOf);
   const tryButton = useTryButton(task);
-  const isWatching = useWorld(({ playing, model }) => playing && model.inputs.at(-1)?.input.event !== undefined);
+  const isWatching = useWorld(({ playing, model }) => (playing || isSkipping()) && model.inputs.at(-1)?.input.event !== undefined);
   const hasMissed = useLesson(({ feedback }) => feedback?.state === 'missed');
   const needsTime = useLesson(({ feedback }) => feedback?.state === 'waiting');
   const undoCount = useLesson(({ feedback: { because } = {} }) => (because && 'undoCount' in because ? because.undoCount : 0));
