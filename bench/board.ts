@@ -48,7 +48,7 @@ async function derivationCost(): Promise<Reading> {
   const value = median(rounds.map(({ growth }) => growth));
   return {
     value: median(rounds.map(({ share }) => share)),
-    further: [{ name: 'board: CPU for the moves of 1,000 pods, against 100', unit: '×', limit: 15, better: 'lower', value }],
+    further: [{ name: 'board: CPU to list the placements of 1,000 pods, against 100', unit: '×', limit: 15, better: 'lower', value }],
   };
 }
 
@@ -78,6 +78,12 @@ async function steppingFrameMs(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'board: CPU for the moves of a rollout, against the rollout', unit: '×', limit: 0.25, better: 'lower', run: derivationCost },
-  { name: 'board: p95 frame while stepping, 100 nodes and 1,000 pods', unit: 'ms', limit: 34, better: 'lower', run: steppingFrameMs },
+  { name: 'board: CPU to list a rollout’s placements, against the rollout', unit: '×', limit: 0.25, better: 'lower', run: derivationCost },
+  {
+    name: 'board: p95 frame while stepping through placements, 100 nodes and 1,000 pods',
+    unit: 'ms',
+    limit: 34,
+    better: 'lower',
+    run: steppingFrameMs,
+  },
 ];

@@ -13,7 +13,7 @@ const STEP_US = 20 * SECOND_US;
 const MAX_STEPS = 60;
 /** Each group has a database, and applications that call it and each other. */
 const GROUP_SIZE = 5;
-const AGAINST_SIZE = { name: 'calls: ten times the workloads', unit: '×', limit: 15, better: 'lower' } as const;
+const AGAINST_SIZE = { name: 'calls: CPU for 1,000 workloads, against 100', unit: '×', limit: 15, better: 'lower' } as const;
 
 export function manifestOf(name: string, image: string, port: number, variables: Readonly<Record<string, string>>): readonly object[] {
   const labels = { app: name };
@@ -71,5 +71,5 @@ async function run(): Promise<Reading> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'calls: CPU to find and check those of 100 workloads, against applying them', unit: '×', limit: 1, better: 'lower', run },
+  { name: 'calls: CPU to check the calls of 100 workloads, against applying them', unit: '×', limit: 1, better: 'lower', run },
 ];

@@ -71,7 +71,7 @@ function measureVerdicts(name: string, ids: readonly string[], record: typeof re
     const slowest = Math.max(...times.map(({ seconds }) => seconds));
     return {
       value: Math.max(...times.map(({ seconds, allowedSeconds }) => seconds / allowedSeconds)),
-      further: [{ name: `${name}: slowest verdict`, unit: 's CPU', better: 'lower', value: slowest }],
+      further: [{ name: `${name}: longest time to judge an attempt`, unit: 's CPU', better: 'lower', value: slowest }],
     };
   });
 }

@@ -54,7 +54,7 @@ function timeRequestChange(millicores: number): Promise<number> {
 
 /** Measures a what-if redraw. The request alternates between fitting and not fitting any node, so that every verdict changes. */
 export function whatIfRedrawMs(): Promise<Reading> {
-  return againstBaseline('decision: p95 what-if redraw', async (browser, url) => {
+  return againstBaseline('decision: p95 time to redraw scheduling', async (browser, url) => {
     const page = await openDecision(browser, url, 100);
     await page.getByTestId('decision-what-if').click();
     await page.locator('[data-verdict=chosen]').waitFor();

@@ -81,7 +81,7 @@ async function medianFindingsRatio(): Promise<number> {
 export const benchmarks: readonly Benchmark[] = [
   { name: 'diagnosis: CPU to check a fix, against applying it', unit: '×', limit: 2, better: 'lower', run: worstRatio },
   {
-    name: 'diagnosis: CPU for the findings of 100 workloads, against applying them',
+    name: 'diagnosis: CPU to find the problems of 100 workloads, against applying them',
     unit: '×',
     limit: 1,
     better: 'lower',

@@ -24,6 +24,7 @@ const SHORT_SECONDS = 60;
 const LOAD_SECONDS = 300;
 const ROUNDS = 3;
 const GROWTH_LIMIT = 12;
+const WORST_GROWTH = 'endless programs: CPU for ten simulated minutes, against one, worst of ten programs';
 
 function clusterWithServer(): PageCluster {
   const cluster = new PageCluster();
@@ -58,9 +59,11 @@ function ratioOf(measured: () => number, reference: () => number): number {
   return median(rounds.map(([us]) => us)) / median(rounds.map(([, us]) => us));
 }
 
+/** Both times include the pod's start, which lowers the ratio. */
 function growth(): Promise<Reading> {
   const further = Object.entries(COMMANDS).map(([name, command]) => ({
-    name: `endless programs: ${name}`,
+    name: `endless programs: CPU for ten simulated minutes of ${name}, against one`,
+    group: WORST_GROWTH,
     unit: '×',
     limit: GROWTH_LIMIT,
     better: 'lower' as const,
@@ -92,6 +95,12 @@ function loadAgainstVisitors(): number {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'endless programs: ten times the virtual time, the worst of ten', unit: '×', limit: GROWTH_LIMIT, better: 'lower', run: growth },
-  { name: 'endless programs: the load generator against visitors', unit: '×', limit: 2, better: 'lower', run: loadAgainstVisitors },
+  { name: WORST_GROWTH, group: WORST_GROWTH, unit: '×', limit: GROWTH_LIMIT, better: 'lower', run: growth },
+  {
+    name: 'endless programs: CPU of a wget loop, against as many simulated visitors',
+    unit: '×',
+    limit: 2,
+    better: 'lower',
+    run: loadAgainstVisitors,
+  },
 ];

@@ -128,7 +128,7 @@ function stillReadingOf(visits: readonly StillVisit[], lessonSeconds: number): R
     value: largestKiB(paths),
     further: [
       {
-        name: 'slow link: an explainer’s text and still, against the first lesson’s Apply',
+        name: 'slow link: an explainer’s text and static picture, against the first lesson’s Apply',
         value: Math.max(...paths.map(medianSeconds)) / lessonSeconds,
         unit: '×',
         better: 'lower',

@@ -148,11 +148,11 @@ export function firstMinute(): Promise<Reading> {
       const brotli = await visitSides(browser, SCENARIOS.deployment, ENCODINGS.brotli);
       further.push(
         { name: 'slow link: the same time where brotli is accepted', value: ratioOf(brotli, 'answerSeconds'), unit: '×', better },
-        { name: 'slow link: first view, against the baseline', value: ratioOf(gzip, 'viewSeconds'), unit: '×', better },
+        { name: 'slow link: nodes drawn, against the baseline', value: ratioOf(gzip, 'viewSeconds'), unit: '×', better },
       );
     }
 
-    further.push({ name: 'slow link: first view', value: medianOf(gzip.own, 'viewSeconds'), unit: 's', better });
+    further.push({ name: 'slow link: nodes drawn', value: medianOf(gzip.own, 'viewSeconds'), unit: 's', better });
     return { value: medianOf(gzip.own, 'answerKiB'), further };
   });
 }

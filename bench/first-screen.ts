@@ -39,7 +39,15 @@ export function firstScreen(): Promise<Reading> {
       const share = median(screenSeconds) / median(applySeconds);
       return {
         value: gzippedKiB(OUT_DIR, ['index.html']),
-        further: [{ name: 'slow link: the first screen, against the first Apply', value: share, unit: '×', better: 'lower', limit: 0.2 }],
+        further: [
+          {
+            name: 'slow link: time to the first screen, against the first Apply’s answer',
+            value: share,
+            unit: '×',
+            better: 'lower',
+            limit: 0.2,
+          },
+        ],
       };
     }),
   );

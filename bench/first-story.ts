@@ -68,7 +68,7 @@ export async function firstStoryFrames(): Promise<Reading> {
     return frames.length;
   });
 
-  const name = 'first story: those of them while something travels';
+  const name = 'first story: frames over 100 ms while a message travels';
   return { value, further: [...further, { name, value: median(countsInTravel), unit: 'frames', limit: 0, better }] };
 }
 

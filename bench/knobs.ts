@@ -67,7 +67,7 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => {
       const ratios = await measureAll();
       const worst = {
-        name: 'knobs: the same, at the worst step',
+        name: 'knobs: CPU to rerun a step, against playing it, worst step',
         unit: '×',
         limit: 2,
         better: 'lower',

@@ -62,15 +62,15 @@ async function derivationCost(): Promise<Reading> {
   return {
     value: baseUs / median(rounds.map(({ base }) => base.actionUs)),
     further: [
-      { name: 'lanes: CPU for 200 pods, against 20', unit: '×', limit: 15, better: 'lower', value: growth('morePods') },
-      { name: 'lanes: CPU for 20 minutes, against 2', unit: '×', limit: 15, better: 'lower', value: growth('moreTime') },
+      { name: 'lanes: CPU for the timeline of 200 pods, against 20', unit: '×', limit: 15, better: 'lower', value: growth('morePods') },
+      { name: 'lanes: CPU for a timeline of 20 minutes, against 2', unit: '×', limit: 15, better: 'lower', value: growth('moreTime') },
     ],
   };
 }
 
 export const benchmarks: readonly Benchmark[] = [
   {
-    name: 'lanes: CPU for the lanes of a rollout under visitors, against the rollout',
+    name: 'lanes: CPU for a rollout’s timeline with visitors, against the rollout',
     unit: '×',
     limit: 0.25,
     better: 'lower',

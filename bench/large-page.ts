@@ -89,6 +89,9 @@ export function returningVisit(): Promise<Reading> {
     await page.goto('about:blank');
     const picture = await secondsUntil(() => page.goto(url).then(() => pods.waitFor()));
     const replay = picture + (await secondsUntil(() => replayed.waitFor()));
-    return { value: picture / firstVisit, further: [{ name: 'return: the replay behind it', value: replay, unit: 's', better: 'lower' }] };
+    return {
+      value: picture / firstVisit,
+      further: [{ name: 'return: replaying a saved hour with 1,000 pods', value: replay, unit: 's', better: 'lower' }],
+    };
   });
 }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { formatMarkdown, formatTable, formatValue, checkLimit, percentile } from './lib.ts';
-import type { Benchmark } from './lib.ts';
+import { formatMarkdown, formatTable, formatValue, checkLimit, mergeGroups, percentile } from './lib.ts';
+import type { Benchmark, Row } from './lib.ts';
 
 const fast: Benchmark = { name: 'fast', unit: 's', limit: 2, better: 'lower', run: () => 1 };
 const many: Benchmark = { name: 'many', unit: '/s', limit: 1000, better: 'higher', run: () => 1 };
@@ -17,6 +17,25 @@ describe('benchmark results', () => {
   });
   it('passes when there is no limit', () => {
     expect(checkLimit(free, 1e9)).toEqual({ name: 'free', value: 1e9, unit: 's', limit: null, ok: true });
+  });
+});
+
+describe('groups', () => {
+  const merged = (rows: readonly Row[]): readonly string[] => mergeGroups(rows).map(({ name, value }) => `${name} ${value}`);
+
+  it('become one row with the worst value, in the place of the first', () => {
+    const rows: readonly Row[] = [
+      { ...fast, group: 'times', value: 1 },
+      { ...free, value: 7 },
+      { ...many, group: 'rates', value: 2000 },
+      { ...fast, group: 'times', value: 3 },
+      { ...many, group: 'rates', value: 500 },
+    ];
+    expect(merged(rows)).toEqual(['times 3', 'free 7', 'rates 500']);
+  });
+
+  it('do not hide a benchmark that failed', () => {
+    expect(merged([1, NaN].map((value) => ({ ...fast, group: 'times', value })))).toEqual(['times NaN']);
   });
 });
 

@@ -13,6 +13,8 @@ export const BASELINE_LIMIT = 1.25;
 /** One measurement. Each module in bench/ exports `benchmarks: readonly Benchmark[]` and is listed in benchmarks.ts. */
 export interface Benchmark {
   readonly name: string;
+  /** The name of one row of the Markdown table that stands for several like this one, with the worst of their values. */
+  readonly group?: string;
   readonly unit: string;
   /** The worst acceptable value. Absent if there is no target. */
   readonly limit?: number;
@@ -30,7 +32,7 @@ export interface Benchmark {
 /** The result of a run with several metrics. Each additional metric gets its own row. */
 export interface Reading {
   readonly value: number;
-  readonly further: readonly (Threshold & { readonly value: number })[];
+  readonly further: readonly Row[];
 }
 
 export interface Result {
@@ -41,7 +43,22 @@ export interface Result {
   readonly ok: boolean;
 }
 
-export type Threshold = Pick<Benchmark, 'name' | 'unit' | 'limit' | 'better'>;
+export type Threshold = Pick<Benchmark, 'name' | 'group' | 'unit' | 'limit' | 'better'>;
+
+export type Row = Threshold & { readonly value: number };
+
+/** Replaces the rows of each group by one with their worst value, in the place of the first. If one of them failed, that value is NaN. */
+export function mergeGroups(rows: readonly Row[]): readonly Row[] {
+  return rows.flatMap((row) => {
+    if (row.group === undefined) return [row];
+
+    const members = rows.filter(({ group }) => group === row.group);
+    if (row !== members[0]) return [];
+
+    const values = members.map(({ value }) => value);
+    return [{ ...row, name: row.group, value: row.better === 'lower' ? Math.max(...values) : Math.min(...values) }];
+  });
+}
 
 export function checkLimit({ name, unit, limit, better }: Threshold, value: number): Result {
   const ok = limit === undefined || (better === 'lower' ? value <= limit : value >= limit);

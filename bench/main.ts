@@ -1,13 +1,13 @@
 // npm run bench                       the table
 // npm run -s bench -- --json          [{name, value, unit, limit, ok}]
-// npm run -s bench -- --markdown      a Markdown table
+// npm run -s bench -- --markdown      a Markdown table, with one row for each group
 // npm run bench -- --only PATTERN     those whose name matches a regular expression, including optional ones
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { build } from 'esbuild';
 import { BENCHMARKS } from './benchmarks.ts';
-import { checkLimit, formatMarkdown, formatTable, measureInProcess, measureInChild } from './lib.ts';
-import type { Benchmark, Threshold } from './lib.ts';
+import { checkLimit, formatMarkdown, formatTable, measureInProcess, measureInChild, mergeGroups } from './lib.ts';
+import type { Benchmark, Row } from './lib.ts';
 import { select } from './selection.ts';
 
 const OUT_DIR = '.cache/bench/code';
@@ -30,8 +30,6 @@ async function bundle(): Promise<string> {
   });
   return `${OUT_DIR}/main.mjs`;
 }
-
-type Row = Threshold & { readonly value: number };
 
 /** A benchmark that fails gets a row without a value, so that the others are still reported. */
 async function measure(script: string, benchmark: Benchmark): Promise<readonly Row[]> {
@@ -80,7 +78,8 @@ async function main(): Promise<void> {
     process.exitCode = 1;
     return;
   }
-  const rows = await measureAll(wanted, (text) => process.stderr.isTTY && process.stderr.write(`${text} …\n`));
+  const measured = await measureAll(wanted, (text) => process.stderr.isTTY && process.stderr.write(`${text} …\n`));
+  const rows = args.markdown ? mergeGroups(measured) : measured;
   const results = rows.map((row) => checkLimit(row, row.value));
   const better = new Map(rows.map((each) => [each.name, each.better]));
   const format = args.markdown ? formatMarkdown : formatTable;

@@ -75,6 +75,6 @@ async function visitedFrameMs(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'map: p95 frame with 30 workloads', unit: 'ms', limit: 34, better: 'lower', run: frameMs },
-  { name: 'map: p95 frame with 12 workloads under visitors', unit: 'ms', limit: 34, better: 'lower', run: visitedFrameMs },
+  { name: 'map: p95 frame, Apps view, 30 workloads', unit: 'ms', limit: 34, better: 'lower', run: frameMs },
+  { name: 'map: p95 frame, Apps view, 12 workloads with visitors', unit: 'ms', limit: 34, better: 'lower', run: visitedFrameMs },
 ];

@@ -103,9 +103,9 @@ export async function classCost(): Promise<Reading> {
   return {
     value: all.totalMs / 1000,
     further: [
-      { name: 'assignment: time for each attempt, against 30 attempts', unit: '×', limit: 1, better: 'lower', value: costRatio },
+      { name: 'assignment: time per attempt, marking 300 against 30', unit: '×', limit: 1, better: 'lower', value: costRatio },
       {
-        name: 'assignment: peak memory, against 30 attempts',
+        name: 'assignment: peak memory, marking 300 attempts against 30',
         unit: '×',
         limit: 1.5,
         better: 'lower',

@@ -7,8 +7,21 @@ function frameRows(view: ViewId): readonly Benchmark[] {
   const name = view === 'flow' ? 'page: p95 frame' : `page: p95 frame, ${view.charAt(0).toUpperCase()}${view.slice(1)} view`;
   const row = { unit: 'ms', better: 'lower' } as const;
   return [
-    { ...row, name: `${name}, default scene playing`, limit: 20, run: async () => (await import('./browser.ts')).defaultSceneMs(view) },
-    { ...row, name: `${name}, 100 nodes and 1,000 pods`, limit: 34, run: async () => (await import('./browser.ts')).busySceneMs(view) },
+    {
+      ...row,
+      name: `${name}, default scene playing`,
+      // The Cluster view's row is one of the ten leading ones.
+      ...(view !== 'cluster' && { group: 'page: p95 frame, slowest other view, default scene playing' }),
+      limit: 20,
+      run: async () => (await import('./browser.ts')).defaultSceneMs(view),
+    },
+    {
+      ...row,
+      name: `${name}, 100 nodes and 1,000 pods`,
+      group: 'page: p95 frame, slowest view, 100 nodes and 1,000 pods',
+      limit: 34,
+      run: async () => (await import('./browser.ts')).busySceneMs(view),
+    },
   ];
 }
 
@@ -28,7 +41,7 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./first-screen.ts')).firstScreen(),
   },
   {
-    name: 'one file: time from opening it to the first Apply’s answer, against a local server',
+    name: 'one file: time to the first Apply’s answer, against a local server',
     unit: '×',
     limit: 2,
     better: 'lower',
@@ -76,7 +89,7 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./explainer-pages.ts')).readerDownload(),
   },
   {
-    name: 'slow link: from reading to practice, against the lesson’s link',
+    name: 'slow link: starting a lesson from its explainer, against from a link',
     unit: '×',
     limit: 0.5,
     better: 'lower',
@@ -96,7 +109,7 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./first-story.ts')).startUp(),
   },
   {
-    name: 'first story: frames over 100 ms, main thread slowed four times',
+    name: 'first story: frames over 100 ms after the first Apply, main thread slowed four times',
     unit: 'frames',
     better: 'lower',
     limit: 3,
@@ -125,42 +138,42 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./cluster-view.ts')).playingFrameMs('small'),
   },
   {
-    name: 'visitors: DOM nodes that 40 steps leave outside the page',
+    name: 'visitors: detached DOM nodes after 40 steps and a garbage collection',
     unit: 'nodes',
     limit: 100,
     better: 'lower',
     run: async () => (await import('./visitors.ts')).leftNodes(),
   },
   {
-    name: 'cluster view: p95 frame while the playhead is dragged',
+    name: 'cluster view: p95 frame while dragging through a rollout of 60 pods',
     unit: 'ms',
     limit: 34,
     better: 'lower',
     run: async () => (await import('./cluster-view.ts')).draggingFrameMs('large'),
   },
   {
-    name: 'cluster view: p95 frame in a drag with 3 machines and 6 pods',
+    name: 'cluster view: p95 frame while dragging through a rollout of 6 pods',
     unit: 'ms',
     limit: 34,
     better: 'lower',
     run: async () => (await import('./cluster-view.ts')).draggingFrameMs('small'),
   },
   {
-    name: 'decision: p95 what-if redraw, 100 nodes',
+    name: 'decision: p95 time to redraw scheduling for another CPU request, 100 nodes',
     unit: 'ms',
     limit: 100,
     better: 'lower',
     run: async () => (await import('./decision.ts')).whatIfRedrawMs(),
   },
   {
-    name: 'decision: p95 frame while stepping, 1,000 nodes',
+    name: 'decision: p95 frame while stepping through filters and scores, 1,000 nodes',
     unit: 'ms',
     limit: 34,
     better: 'lower',
     run: async () => (await import('./decision.ts')).steppingFrameMs(),
   },
   {
-    name: 'checklist: verdict against twice the action or a second',
+    name: 'checklist: CPU to judge a challenge, against twice its command or at least 1 s',
     unit: '×',
     limit: 1,
     better: 'lower',
@@ -168,7 +181,7 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./checklist.ts')).verdictDelay(),
   },
   {
-    name: 'slips: verdict against twice the action or a second',
+    name: 'slips: CPU to name a student’s mistake, against twice its command or at least 1 s',
     unit: '×',
     limit: 1,
     better: 'lower',
@@ -177,7 +190,7 @@ export const benchmarks: readonly Benchmark[] = [
   },
   { name: 'homework: marking 30 attempts', unit: 's', better: 'lower', run: async () => (await import('./marking.ts')).markingCost() },
   {
-    name: 'assignment: marking 60 × 5 attempts',
+    name: 'assignment: marking five lessons for 60 students',
     unit: 's',
     better: 'lower',
     timeoutMs: 1_800_000,

@@ -39,5 +39,5 @@ async function run(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'pasted nodes: CPU to read 200 against 20, in the worst form', unit: '×', limit: 15, better: 'lower', run },
+  { name: 'pasted nodes: CPU to read 200 against 20, worst kubectl format', unit: '×', limit: 15, better: 'lower', run },
 ];

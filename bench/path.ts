@@ -64,7 +64,7 @@ export function readingToPractice(): Promise<Reading> {
         seconds.link.push(await inNewPage(browser, (page) => linkSeconds(page, url)));
       }
 
-      const name = 'no network delay: from reading to practice, against the lesson’s link';
+      const name = 'no network delay: starting a lesson from its explainer, against from a link';
       return {
         value: median(seconds.slowStep) / median(seconds.slowLink),
         further: [{ name, value: median(seconds.step) / median(seconds.link), unit: '×', better: 'lower', limit: 0.5 }],

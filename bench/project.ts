@@ -51,5 +51,5 @@ function run(): Promise<Reading> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'project: CPU to read ten times the files', unit: '×', limit: 15, better: 'lower', run },
+  { name: 'project: CPU to read its source files, against a tenth of them', unit: '×', limit: 15, better: 'lower', run },
 ];

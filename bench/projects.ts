@@ -45,8 +45,8 @@ async function run(): Promise<Reading> {
   return {
     value: many.cpuSecondsEach,
     further: [
-      { ...ratio, name: 'projects: CPU for each of 60, against 6', limit: 1.2, value: many.cpuSecondsEach / few.cpuSecondsEach },
-      { ...ratio, name: 'projects: peak memory for 60, against 6', limit: 1.5, value: many.memoryKiB / memoryKiB },
+      { ...ratio, name: 'projects: CPU per project, marking 60 against 6', limit: 1.2, value: many.cpuSecondsEach / few.cpuSecondsEach },
+      { ...ratio, name: 'projects: peak memory, marking 60 against 6', limit: 1.5, value: many.memoryKiB / memoryKiB },
     ],
   };
 }

@@ -67,14 +67,15 @@ async function measure(spec: object, summarize: (slices: readonly number[]) => n
 
 export const benchmarks: readonly Benchmark[] = [
   ...Object.entries(POD_SPECS).map(([cause, spec]): Benchmark => ({
-    name: `remedies: CPU of all for 20 pods on 10 nodes, Pending for ${cause}, against applying them`,
+    name: `remedies: CPU to try all fixes for pods Pending for ${cause}, against applying them`,
+    group: 'remedies: CPU to try all fixes for Pending pods, against applying them, worst of three causes',
     unit: '×',
     limit: 10,
     better: 'lower',
     run: () => measure(spec, (slices) => slices.reduce((sum, slice) => sum + slice, 0)),
   })),
   {
-    name: 'remedies: the longest wait of a step behind them, against applying the pods',
+    name: 'remedies: longest pause of playback while fixes are tried, against applying the pods',
     unit: '×',
     limit: 0.5,
     better: 'lower',

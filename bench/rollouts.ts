@@ -108,12 +108,12 @@ async function warmSeconds(browser: Browser, url: string): Promise<number> {
 
 /** Measures 300 replicas on 3 nodes: a worker's first rollout, and a rollout after ten warm-ups. */
 export async function smallRollout(): Promise<Reading> {
-  const { value, further } = await againstBaseline('rollout: the first', async (browser, url, site) => {
+  const { value, further } = await againstBaseline('rollout: first run', async (browser, url, site) => {
     const [first = NaN] = await rolloutsInNewWorker(browser, url, 1, site);
     return first;
   });
   const warm = await withBrowser(warmSeconds);
-  return { value, further: [...further, seconds('rollout: 300 replicas on 3 nodes, warm', warm)] };
+  return { value, further: [...further, seconds('rollout: starting 300 pods on 3 nodes, after ten runs', warm)] };
 }
 
 /** Compares the same two rollouts with the peer's first. The two simulators take turns in one browser. */
@@ -155,9 +155,9 @@ export function costAtScale(): Promise<Reading> {
     const large = await rolloutSeconds(browser, page, largeConfig(1_000), 10_000);
     const share = await stepBackShare(browser, page, largeConfig(1_000));
     const further: Reading['further'] = [
-      { name: 'scale: a step back at 10,000 pods, against a replay', value: share, unit: '×', limit: 0.01, better: 'lower' },
-      seconds('scale: 1,000 pods on 100 nodes', small),
-      seconds('scale: 10,000 pods on 1,000 nodes', large),
+      { name: 'scale: rewinding one message at 10,000 pods, against replaying all', value: share, unit: '×', limit: 0.01, better: 'lower' },
+      seconds('scale: starting 1,000 pods on 100 nodes', small),
+      seconds('scale: starting 10,000 pods on 1,000 nodes', large),
     ];
     return { value: large / 10_000 / (small / 1_000), further };
   });

@@ -5,7 +5,7 @@ const HOUR_MS = 3_600_000;
 
 export const benchmarks: readonly Benchmark[] = [
   {
-    name: 'rollout: 300 replicas on 3 nodes, first',
+    name: 'rollout: starting 300 pods on 3 nodes, first run',
     unit: 's CPU',
     better: 'lower',
     run: async () => (await import('./rollouts.ts')).smallRollout(),
@@ -41,7 +41,7 @@ export const benchmarks: readonly Benchmark[] = [
     run: async () => (await import('./large-page.ts')).tenThousandPodsMiB(),
   },
   {
-    name: 'return: saved picture of one hour with 1,000 pods, against a first visit',
+    name: 'return: first picture of a saved hour with 1,000 pods, against a first visit',
     unit: '×',
     limit: 1.5,
     better: 'lower',

@@ -67,8 +67,8 @@ function affine(name: string, initPods: number, pods: number, labels: Record<str
 }
 
 export const SHAPES: readonly Shape[] = [
-  { name: 'SchedulingBasic 1k/10k', initPods: 1000, pods: 10_000, zoneOf: oneZone, initPod: plainPod('sched-0'), pod: plainPod('sched-1') },
-  affine('SchedulingNodeAffinity 5k/10k', 5000, 10_000, {}, () => ({
+  { name: 'SchedulingBasic', initPods: 1000, pods: 10_000, zoneOf: oneZone, initPod: plainPod('sched-0'), pod: plainPod('sched-1') },
+  affine('SchedulingNodeAffinity', 5000, 10_000, {}, () => ({
     affinity: {
       nodeAffinity: {
         requiredDuringSchedulingIgnoredDuringExecution: {
@@ -77,14 +77,14 @@ export const SHAPES: readonly Shape[] = [
       },
     },
   })),
-  affine('SchedulingPodAntiAffinity 1k/2k', 1000, 2000, { color: 'green', name: 'test' }, () => ({
+  affine('SchedulingPodAntiAffinity', 1000, 2000, { color: 'green', name: 'test' }, () => ({
     affinity: { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term({ color: 'green' }, HOSTNAME)] } },
   })),
-  affine('SchedulingPodAffinity 5k/5k', 5000, 5000, { color: 'blue' }, () => ({
+  affine('SchedulingPodAffinity', 5000, 5000, { color: 'blue' }, () => ({
     affinity: { podAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term({ color: 'blue' }, ZONE)] } },
   })),
   {
-    name: 'TopologySpreading 5k/5k',
+    name: 'TopologySpreading',
     initPods: 5000,
     pods: 5000,
     zoneOf: (index) => `moon-${(index % 3) + 1}`,
@@ -95,18 +95,18 @@ export const SHAPES: readonly Shape[] = [
       ],
     })),
   },
-  affine('SchedulingPreferredPodAffinity 5k/5k', 5000, 5000, { foo: '' }, () => ({
+  affine('SchedulingPreferredPodAffinity', 5000, 5000, { foo: '' }, () => ({
     affinity: {
       podAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: term({ foo: '' }, HOSTNAME) }] },
     },
   })),
-  affine('SchedulingPreferredPodAntiAffinity 5k/5k', 5000, 5000, { foo: '' }, () => ({
+  affine('SchedulingPreferredPodAntiAffinity', 5000, 5000, { foo: '' }, () => ({
     affinity: {
       podAntiAffinity: { preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 1, podAffinityTerm: term({ foo: '' }, HOSTNAME) }] },
     },
   })),
   {
-    name: 'Preemption 20k/5k',
+    name: 'Preemption',
     initPods: 20_000,
     pods: 5000,
     zoneOf: oneZone,

@@ -41,5 +41,11 @@ function moveAgainstCommand(): number {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'seats: CPU to draw a move, against a command', unit: '×', limit: 1.2, better: 'lower', run: moveAgainstCommand },
+  {
+    name: 'seats: CPU to draw a pod created in a seat, against by kubectl',
+    unit: '×',
+    limit: 1.2,
+    better: 'lower',
+    run: moveAgainstCommand,
+  },
 ];

@@ -37,17 +37,25 @@ describe('--only', () => {
     });
   });
 
+  it('selects a benchmark by a part of its old name, also beside others', () => {
+    const renamed = 'decision: p95 time to redraw scheduling for another CPU request, 100 nodes';
+    expect(only('what-if|^helm')).toEqual({
+      names: [renamed, 'helm: CPU to install a chart, against applying its objects'],
+      notes: [`"decision: p95 what-if redraw, 100 nodes" is now called "${renamed}".`],
+    });
+  });
+
   it('says that a benchmark has been removed, and what comes closest', () => {
     expect(only('kernel alone')).toEqual({
       names: [],
-      notes: ['"kernel alone" has been removed. The nearest benchmark is "rollout: 300 replicas on 3 nodes, first".'],
+      notes: ['"kernel alone" has been removed. The nearest benchmark is "rollout: starting 300 pods on 3 nodes, first run".'],
     });
     expect(only('API load').notes).toEqual(['"API load for 60 s" has been removed. Nothing replaces it.']);
   });
 
   it('mentions a removed benchmark beside those that it runs', () => {
     const { names, notes } = only('Preemption|API load');
-    expect(names).toEqual(['scheduler: Preemption 20k/5k']);
+    expect(names).toEqual(['scheduler: Preemption, 5,000 pods after 20,000']);
     expect(notes).toHaveLength(1);
   });
 

@@ -114,6 +114,12 @@ const openingGrowth = (): Promise<number> =>
   );
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'sheets: opening ten times the length', unit: '×', limit: 15, better: 'lower', run: openingGrowth },
-  { name: 'sheets: a rehearsal against its commands', unit: '×', limit: 1.5, better: 'lower', run: rehearsalAgainstCommands },
+  { name: 'sheets: CPU to open 250 chapters, against 25', unit: '×', limit: 15, better: 'lower', run: openingGrowth },
+  {
+    name: 'sheets: CPU of a rehearsal, against running its commands',
+    unit: '×',
+    limit: 1.5,
+    better: 'lower',
+    run: rehearsalAgainstCommands,
+  },
 ];

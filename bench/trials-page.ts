@@ -31,5 +31,5 @@ async function frameMs(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'trials: p95 frame during a run', unit: 'ms', limit: 34, better: 'lower', run: frameMs },
+  { name: 'trials: p95 frame while failures are simulated', unit: 'ms', limit: 34, better: 'lower', run: frameMs },
 ];

@@ -34,5 +34,5 @@ async function run(): Promise<number> {
 }
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'trials: CPU of all trials of five workloads, against applying them', unit: '×', limit: 30, better: 'lower', run },
+  { name: 'trials: CPU to simulate all failures of five workloads, against applying them', unit: '×', limit: 30, better: 'lower', run },
 ];

@@ -53,7 +53,7 @@ async function applyReplicas(page: Page, replicas: number): Promise<void> {
   await page.locator('[data-testid=narrator][data-result]').waitFor();
 }
 
-/** Counts the nodes that are alive, but not in the document. Chromium's own count includes garbage, so that is collected first. */
+/** Counts the nodes that are alive, but not in the document. Garbage can double Chromium's own count, so it is collected first. */
 async function detachedNodes(page: Page): Promise<number> {
   const devTools = await page.context().newCDPSession(page);
   await devTools.send('HeapProfiler.collectGarbage');

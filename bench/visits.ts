@@ -96,6 +96,6 @@ const frameMs = (): Promise<number> =>
   });
 
 export const benchmarks: readonly Benchmark[] = [
-  { name: 'browser: Reload to the drawn page, against curl', unit: '×', limit: 1.5, better: 'lower', run: reloadAgainstCurl },
+  { name: 'browser: time to reload a page, against curl', unit: '×', limit: 1.5, better: 'lower', run: reloadAgainstCurl },
   { name: 'browser: p95 frame with Keep reloading', unit: 'ms', limit: 34, better: 'lower', run: frameMs },
 ];
