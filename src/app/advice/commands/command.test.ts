@@ -37,6 +37,14 @@ test('a command that kubectl lacks gets a way on', async () => {
   expect((await type('kubectl launch web')).sentence).toContain('kubectl help');
 });
 
+test.each([
+  ['kubectl log deploy/web', 'kubectl logs deploy/web'],
+  ['kubectl aply -f shop.yaml', 'kubectl apply -f shop.yaml'],
+  ['kubectl gte pods', 'kubectl get pods'],
+])('%s gets the likeliest of the commands that kubectl suggests', async (line, fixed) => {
+  expect(await type(line)).toMatchObject({ sentence: expect.stringContaining('Did you mean'), fixed });
+});
+
 test('scaling leads to the workload, and not to a pod’s full name or a Service', async () => {
   const ofPod = await type('kubectl scale pod web --replicas=2');
   expect([ofPod.sentence, ofPod.fixed]).toEqual([expect.stringContaining('Scale the Deployment'), undefined]);

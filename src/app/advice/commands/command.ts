@@ -29,6 +29,17 @@ function adviseOnProgram(typed: string, stderr: string): CommandAdvice | undefin
   return { sentence: adviceText('misfit.meant', { found, meant }), fixed: typed.replace(found, meant) };
 }
 
+/** Picks one of the commands that kubectl suggests. They come in no order of likeness: for `log`, `top` is before `logs`. */
+function adviseOnSubcommand(typed: string, stderr: string): CommandAdvice | undefined {
+  const [, found = '', listed = ''] = /unknown command "([\w-]+)" for "kubectl"\s+Did you mean this\?\n((?:\t.+\n?)+)/.exec(stderr) ?? [];
+  const suggested = listed.match(/\S+/g) ?? [];
+  const meant = suggested.find((name) => name.startsWith(found)) ?? nearest(found, suggested);
+  if (meant === undefined) return undefined;
+
+  const fixed = typed.replace(new RegExp(String.raw`(?<=\s)${found}(?!\S)`), meant);
+  return { sentence: adviceText('misfit.meant', { found, meant }), fixed };
+}
+
 function adviseOnSeparator(typed: string, stderr: string): CommandAdvice | undefined {
   const [firstCommand = ''] = typed.split(/[|;&<>`\n]|\$\(/, 1);
   const [program, ...args] = firstCommand.matchAll(/(?:'[^']*'|"[^"]*"|\S)+/g);
@@ -106,6 +117,6 @@ export async function adviseOnCommand(typed: string, stderr: string, source: Nam
     (await adviseOnNames(typed, stderr, source));
   if (advice) return advice;
   const sentence = explainJargon(stderr);
-  if (sentence === undefined) return adviseOnImage(typed, stderr);
+  if (sentence === undefined) return adviseOnSubcommand(typed, stderr) ?? adviseOnImage(typed, stderr);
   return { sentence: refusedClusterIp(stderr) === undefined ? sentence : await withServiceRange(sentence, source) };
 }

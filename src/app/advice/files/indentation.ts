@@ -83,13 +83,16 @@ function shortPath(path: string): string {
   return steps.length > PATH_STEPS_MAX ? `…${steps.slice(-2).join('.')}` : path;
 }
 
-function describe({ line, list, object }: Placement): Pick<DocumentMistake, 'code' | 'found' | 'meant'> {
+function describe({ line, list, object }: Placement, columns: Columns): Pick<DocumentMistake, 'code' | 'found' | 'meant'> {
   const found = line.key ?? line.value;
   const path = (list ?? object)?.path ?? '';
   const meant = shortPath(path);
   if (list && !line.hasDash) return { code: 'missingDash', found, meant };
   if (!list && line.hasDash) return { code: object?.parent?.path === path ? 'extraDash' : 'notAList', found, meant };
-  return { code: meant === '' ? 'shiftedTop' : 'shifted', found, meant };
+  if (meant === '') return { code: 'shiftedTop', found, meant };
+
+  const parent = list ?? object;
+  return { code: parent && line.indent > columns.of(parent) ? 'tooDeep' : 'shifted', found, meant };
 }
 
 /** Matches a block scalar that itself holds YAML. Without indentation, nothing shows where it ends. */
@@ -129,5 +132,5 @@ export function findIndentationMistake(text: string): DocumentMistake | undefine
   if (changed.some(becomesLabel) && parses(text)) return undefined;
   // The sentence describes the edits, so it is wrong too if they do not help.
   if (!isCloserToValid(text, applyEdits(text, edits))) return undefined;
-  return { ...describe(first), at: spanOf(first.line), edits };
+  return { ...describe(first, columns), at: spanOf(first.line), edits };
 }

@@ -46,7 +46,7 @@ function linesAround(text: string, { start, end }: Edit): Span {
 /** The line below an empty value may instead be a neighbour that is indented too far, which only the schema can tell. */
 function isIndentationLikelier(text: string, { kind, edits }: Slip, findings: readonly DocumentMistake[]): boolean {
   if (kind !== 'emptyValue') return false;
-  const shifts = findings.flatMap((finding) => (finding.code === 'shifted' ? finding.edits : []));
+  const shifts = findings.flatMap((finding) => (finding.code === 'shifted' || finding.code === 'tooDeep' ? finding.edits : []));
   return hasFewerFaults(applyEdits(text, shifts), applyEdits(text, edits));
 }
 

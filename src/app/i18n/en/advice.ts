@@ -136,6 +136,7 @@ export default {
   finding: {
     flat: 'The indentation is lost from line {{line}} on, as often happens in copying. YAML needs it to tell what belongs under what. Check the nesting once it is restored.',
     shifted: 'Line {{line}} has the wrong indentation: {{found}} belongs under {{meant}}, in line with any other fields there.',
+    tooDeep: 'Line {{line}} is indented too far: {{found}} belongs under {{meant}}, in line with any other fields there.',
     shiftedTop: 'Line {{line}} has the wrong indentation: {{found}} belongs at the top level.',
     gap: 'Line {{line}} still says {{found}}. Replace each {{found}} in the file first.',
     noColon: '{{found}} on line {{line}} needs a colon after it.',

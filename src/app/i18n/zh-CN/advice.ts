@@ -127,6 +127,7 @@ export default {
   finding: {
     flat: '从第 {{line}} 行起缩进丢失了，复制时常有这种情况。YAML 靠缩进表示层级，恢复后请核对一遍。',
     shifted: '第 {{line}} 行的缩进不对：{{found}} 应该写在 {{meant}} 下面，并比它多缩进一级。',
+    tooDeep: '第 {{line}} 行缩进太多了：{{found}} 属于 {{meant}}，要和那里的其他字段对齐。',
     shiftedTop: '第 {{line}} 行的缩进不对：{{found}} 应该写在最外层。',
     gap: '第 {{line}} 行还写着 {{found}}。请先替换文件里的每个 {{found}}。',
     noColon: '第 {{line}} 行的 {{found}} 后面需要一个冒号。',
