@@ -4,6 +4,7 @@ import { create } from 'zustand';
 import { HOSTS_FILE } from '#lib/base/hosts-file.ts';
 import type { UserInput } from '#protocol/index.ts';
 import { isReplaying, whenOpened } from '#app/state/clusters/open.ts';
+import { isSkipping } from '#app/state/playback.ts';
 import { type WorldState, useWorld, world } from '#app/state/store.ts';
 import { notify } from '../kit/notices.ts';
 import { fileNamed, flushEdits } from './files/files.ts';
@@ -14,11 +15,14 @@ export const usePastVisit = create<{ readonly url?: string; readonly position?: 
 
 export const isInThePast = ({ model }: WorldState): boolean => model.position < model.endPosition;
 
+/** A skip and a lesson also hold playback. A visit that waited for Play then would show its page, and yet not count. */
+const isPausedByUser = ({ held, stopped }: WorldState): boolean => held && stopped !== 'lesson' && !isSkipping();
+
 export async function visit(url: string, via?: Extract<UserInput, { readonly type: 'visit' }>['via']): Promise<void> {
   if (isReplaying()) await whenOpened();
   const state = useWorld.getState();
   if (isInThePast(state)) usePastVisit.setState({ url, position: state.model.position });
-  else await world.input({ type: 'visit', url, ...(via && { via }), ...hostsFile() }, !state.held);
+  else await world.input({ type: 'visit', url, ...(via && { via }), ...hostsFile() }, !isPausedByUser(state));
 }
 
 function hostsFile(): { readonly hosts?: string } {
