@@ -150,6 +150,7 @@ export default {
     luckyTie: 'Pod {{name}} got {{node}} by luck: it tied with {{rival}}.',
     otherCommand: 'Your last command was “{{command}}”.',
     commandPrinted: '“{{command}}” printed: {{text}}',
+    commandRunning: '“{{command}}” has not ended yet.',
     commandInShell: 'You typed “{{command}}” in an open shell, where its result cannot be checked. Type exit, and run it again.',
     commandSilent: '“{{command}}” printed nothing.',
     noCommand: 'You have run no command in this task.',

@@ -146,6 +146,7 @@ export default {
     commandPrinted: '“{{command}}”的输出是：{{text}}',
     commandInShell: '“{{command}}”是在已打开的 shell 里输入的，那里的结果无法检查。先输入 exit 退出，再运行一次。',
     commandSilent: '“{{command}}”没有输出。',
+    commandRunning: '“{{command}}”还没有结束。',
     noCommand: '你在本任务中还没有运行命令。',
     noAnswer: '你还没有填写答案。',
     otherAnswer: '你填写的答案与集群现在的状态不符。',

@@ -54,6 +54,7 @@ export const ran = defineGoal<SpecOf<'ran'>>({
     if (!asked) return { code: 'otherCommand', params };
     // A line in an open shell has no exit code of its own.
     if (asked.isInShell && spec.exitCode !== undefined) return { code: 'commandInShell', params };
+    if (params.text === '' && exitCode === undefined && !asked.isInShell) return { code: 'commandRunning', params };
     return { code: params.text === '' ? 'commandSilent' : 'commandPrinted', params };
   },
   holds: (spec, { inputs, matcher }) =>

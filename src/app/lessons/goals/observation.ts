@@ -57,6 +57,7 @@ export interface Observation {
     | 'otherCommand'
     | 'commandPrinted'
     | 'commandSilent'
+    | 'commandRunning'
     | 'commandInShell'
     | 'noCommand'
     | 'noAnswer'

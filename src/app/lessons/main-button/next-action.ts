@@ -57,9 +57,19 @@ export function nextAction(actions: readonly TaskAction[], work: TaskWork): Task
   return actions.find((action, index) => !isDone(action) && (action.act !== undefined || index > lastTried));
 }
 
-/** Returns the action to repeat if all have been tried in vain: one in which the student writes something, or else the last. */
-export function actionToRepeat(actions: readonly TaskAction[]): TaskAction | undefined {
+/** Returns a command that failed because it came too early, such as a push before its build. */
+function findPremature(actions: readonly TaskAction[], lines: TaskWork['lines']): TaskAction | undefined {
+  const lastLineOf = (action: TaskAction): number => lines.findLastIndex((line) => isLineOf(action, line));
+
+  return actions.find((action, index) => {
+    const last = lastLineOf(action);
+    return lines[last]?.hasFailed && actions.slice(0, index).some((earlier) => earlier.act && lastLineOf(earlier) > last);
+  });
+}
+
+/** Returns the action to repeat if all have been tried in vain: a premature one, one in which the student writes something, or the last. */
+export function actionToRepeat(actions: readonly TaskAction[], lines: TaskWork['lines'] = []): TaskAction | undefined {
   const sendsFile = (action: TaskAction): boolean =>
     action.kind === 'apply' || (action.kind === 'run' && fileCommandOf(action.command) !== undefined);
-  return actions.find(sendsFile) ?? actions.find(({ kind }) => kind === 'type') ?? actions.at(-1);
+  return findPremature(actions, lines) ?? actions.find(sendsFile) ?? actions.find(({ kind }) => kind === 'type') ?? actions.at(-1);
 }

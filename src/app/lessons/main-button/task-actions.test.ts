@@ -52,3 +52,13 @@ test('the next action follows the student’s work', () => {
   expect(after('kubectl apply -f app.yaml', false, [false, false])).toBe('apply');
   expect(actionToRepeat(actions)?.kind).toBe('apply');
 });
+
+test('a push that failed before the build is repeated, and the build is not', () => {
+  const [build, push] = ['docker build -t a .', 'docker push a'];
+  const actions = taskActions(task('Release it.', afterEdit('Dockerfile', build), { command: push }), { files });
+  const built = { text: build, hasFailed: false };
+  const failedPush = { text: push, hasFailed: true };
+
+  expect(actionToRepeat(actions, [failedPush, built])).toMatchObject({ command: push });
+  expect(actionToRepeat(actions, [built, failedPush])).toMatchObject({ command: build });
+});

@@ -115,7 +115,7 @@ function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction 
   if (asksAboutTrials && !areTrialsShown) return { label: t('main.trials'), testId: 'lesson-trials', run: offerTrials };
   if (task.kind === 'question') return { label: t('main.choose'), testId: 'lesson-no-answer' };
 
-  const repeated = actionToRepeat(actions);
+  const repeated = actionToRepeat(actions, work.lines);
   return answer ?? (repeated ? buttonFor(repeated) : play);
 }
 
