@@ -169,12 +169,35 @@ async function board(page: Page, language: Language): Promise<void> {
   await save(page, 'board', language, 'panel-stage');
 }
 
-async function lessonAndMarks(page: Page, language: Language): Promise<void> {
+/** Opens a topic in which the site has visitors, and plays its trouble. */
+async function site(page: Page, language: Language): Promise<void> {
+  await page.goto(`./?lang=${language}&lesson=site-labels`);
+  await page.getByTestId('monaco-editor').locator('.view-lines').waitFor();
+  await page.getByTestId('visitor-window').waitFor();
+  await save(page, 'site', language);
+}
+
+/** Creates a second pod before the event of the first has arrived. */
+async function seat(page: Page, language: Language): Promise<void> {
+  await page.goto(`./?lang=${language}&seat=controller`);
+  await setSpeed(page, 'beats 256');
+
+  const verdict = page.getByTestId('seat-verdict');
+  const create = page.getByTestId('seat-move').first();
+  await create.click();
+  const afterFirstMove = await verdict.innerText();
+  await create.click();
+  await expect(verdict).not.toHaveText(afterFirstMove, { useInnerText: true });
+
+  await setSpeed(page, 'beats 1');
+  await save(page, 'seat', language);
+}
+
+async function marks(page: Page, language: Language): Promise<void> {
   const [first, second] = STUDENTS[language];
   await page.goto(`./?lang=${language}&lesson=first-pod`);
   await page.getByTestId('lesson').waitFor();
   await page.getByTestId('monaco-editor').locator('.view-lines').waitFor();
-  await save(page, 'lesson', language);
   await setSpeed(page, 'beats 256');
   await page.getByTestId('apply').click();
   await page.getByTestId('lesson-next').click();
@@ -289,7 +312,9 @@ const SCENES = [
   trials,
   scheduling,
   board,
-  lessonAndMarks,
+  site,
+  seat,
+  marks,
   demo,
   explainer,
   knob,
