@@ -3,7 +3,7 @@ export const LESSON_TOPICS: Readonly<Record<string, string>> = {
   'first-pod': 'orchestration K8s 编排 容器编排 简介',
   'site-start': 'first manifest YAML env website port-forward 第一份清单 环境变量 网站',
   'site-pod': 'second container localhost website 多容器 网站',
-  'site-healing': 'self-healing seat controller website 自愈 席位 网站',
+  'site-healing': 'self-healing seat controller website 自愈 扮演 网站',
   'site-deployment': 'replicas template website 副本 模板 网站',
   'site-service': 'NodePort selector website browser 选择算符 网站 浏览器',
   'containers-and-vms': 'Docker kernel virtualization 内核 虚拟化',

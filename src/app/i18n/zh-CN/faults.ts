@@ -37,7 +37,7 @@ export default {
   stopThisKubelet: '停止它的 kubelet',
   startThisKubelet: '启动它的 kubelet',
   stopKubeletHint: '机器和上面的容器继续运行',
-  takeSeat: '坐上这个席位',
+  takeSeat: '扮演这个组件',
   takeSeatHint: '真正的组件停下来，由你来做它的工作',
   stopThisComponent: '停止此组件',
   startThisComponent: '启动此组件',

@@ -6,7 +6,7 @@ export default {
   none: '无',
   colon: '：',
   suggestions: '也可以试试',
-  notAllowed: '这个值还没有运行。请以英文字母、数字或斜杠开头，中间不加空格，其他符号只能用 . - _ :',
+  notAllowed: '这个值无法运行。请以英文字母、数字或斜杠开头，中间不加空格，其他符号只能用 . - _ :',
   turn: '轮到你了：',
   turnMet: '做到了：',
   goalOpen: '你的目标',

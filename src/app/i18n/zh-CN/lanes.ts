@@ -1,5 +1,5 @@
 export default {
-  title: '时间经过',
+  title: '经过的时间',
   lastTry: '上一次尝试',
   playhead: '操作开始后经过的时间',
   events: '操作开始后发生的事',
@@ -7,7 +7,7 @@ export default {
   moreEvents_other: '另有 {{count}} 个事件',
   seconds: '{{seconds}} 秒',
   minutes: '{{minutes}} 分钟',
-  folded: '又 {{count}} 次',
+  folded: '另 {{count}} 次',
   action: { command: '命令', powerOff: '断电', powerOn: '通电', visitors: '访客变化', fault: '故障' },
   row: {
     endpoint: '端点',
@@ -28,7 +28,7 @@ export default {
   },
   unconfirmed: '节点已断电，等不到 kubelet 的确认|无人确认',
   startupOver: '通过一次后就不再检查|不再检查',
-  startUp: '启动所需的 {{seconds}} 秒|需要 {{seconds}} 秒',
+  startUp: '启动需要 {{seconds}} 秒|需要 {{seconds}} 秒',
   bracket: {
     hang: { killed: '{{length}}后被发现并杀死|{{length}}后被发现|{{length}}', notReady: '{{length}}后被发现|{{length}}' },
     probeFailure: {
@@ -39,7 +39,7 @@ export default {
     exit: { restarted: '{{length}}后重启|已重启' },
     podLoss: { replaced: '{{length}}后新 Pod 就绪|{{length}}' },
   },
-  goal: { row: '时间要求', within: '{{max}}以内', between: '{{min}}到 {{max}}', ready: '能工作的 Pod', pods: '全部 Pod' },
+  goal: { row: '时间要求', within: '{{max}}以内', between: '{{min}}到 {{max}}', ready: '可用的 Pod', pods: '全部 Pod' },
   atLeast: '目标：至少 {{value}}|至少 {{value}}',
   atMost: '目标：最多 {{value}}|最多 {{value}}',
   limit: '限制 {{value}}',
@@ -55,7 +55,7 @@ export default {
     pending: 'Pending：没有节点|Pending',
     scheduling: '正在调度|新建',
     creating: '启动中',
-    notStarted: '等待启动，已有 {{lasted}}|等待启动|等待',
+    notStarted: '等待启动，已等 {{lasted}}|等待启动|等待',
     pulling: '正在拉取镜像|拉取镜像|拉取',
     pullBackOff: '拉取失败，退避 {{length}}|退避 {{length}}|{{length}}',
     blocked: '{{detail}}|无法启动',
@@ -71,7 +71,7 @@ export default {
     preStop: 'preStop 回调，{{lasted}}|preStop {{lasted}}|preStop|回调',
     stopping: '已发送 SIGTERM，仍在运行|已发送 SIGTERM|停止中',
     stoppingShell: 'shell 是 PID 1，不会转发 SIGTERM|shell 忽略了 SIGTERM|被 shell 忽略|{{length}}',
-    stoppingInGrace: '已发送 SIGTERM，等到 {{length}} 的宽限期结束|宽限期 {{length}}|{{length}}',
+    stoppingInGrace: '已发送 SIGTERM，等待 {{length}}的宽限期结束|宽限期 {{length}}|{{length}}',
     dead: '已停止，状态却仍是就绪|已停止，仍显示就绪|已停止',
     deadEndpoint: '已停止，却仍在端点里|已停止，仍是端点|已停止',
     down: '随节点一起停止|已停止',

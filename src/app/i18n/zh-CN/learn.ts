@@ -1,7 +1,7 @@
 export default {
   title: '学习',
   heading: '边看边学 Kubernetes',
-  summary: '每个主题分三步：阅读一篇能动手试的图解，做自动检查的练习，再用一道题检验自己。',
+  summary: '每个主题分三步：先读一篇可以动手试的图解，再做自动判对错的练习，最后用一道题检验自己。',
   tabs: {
     course: '核心路线',
     all: '全部内容',
@@ -36,7 +36,7 @@ export default {
   stepOf: '{{step}}：{{question}}',
   done: '已完成',
   finished: '已完成',
-  standing: { started: '已开始', helped: '借助了帮助', alone: '独立完成' },
+  standing: { started: '已开始', helped: '借助帮助完成', alone: '独立完成' },
   continueAt: '从任务 {{task}} / {{tasks}} 继续',
   closing: '综合练习',
   example: '示例：{{title}}',

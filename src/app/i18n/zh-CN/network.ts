@@ -38,7 +38,7 @@ export default {
   proxy: { stop: '停止 kube-proxy', start: '启动 kube-proxy', stopped: '已停止', stale: '不再更新', mode: 'kube-proxy 模式' },
   picture: { label: '视图', overview: '概览', path: '数据包路径', 'kube-proxy': 'kube-proxy' },
   old: '旧请求：此后集群可能已有变化',
-  gone: '已消失',
+  gone: '已不存在',
   overview: {
     cluster: '集群',
     dns: '把名字解析成地址',
@@ -90,7 +90,7 @@ export default {
     port: 'Service 端口',
     calledBy: '{{pod}} 访问它',
     rewrites: '改写目的地址',
-    none: '没有任何节点带有 kube-proxy 的规则。没有 kube-proxy 时，由网络插件转发 Service 的流量。',
+    none: '所有节点上都没有 kube-proxy 的规则。没有 kube-proxy 时，由网络插件转发 Service 的流量。',
     send: '发送访客流量',
     kernel: '内核',
     missing: '{{node}} 上没有规则',
@@ -127,8 +127,8 @@ export default {
     calico: 'Calico：BGP 路由和 IP-in-IP 隧道',
     weave: 'Weave：基于 VXLAN 的扁平子网',
   },
-  verdict: { answered: '{{pod}} 已应答', done: '已应答', pending: '传输中…', failed: '停在第 {{number}} 跳。{{reason}}' },
-  hiddenHop: { title: '请求到此为止', text: '请求没能继续。找出原因正是这道练习的内容。' },
+  verdict: { answered: '{{pod}} 已响应', done: '已响应', pending: '传输中…', failed: '停在第 {{number}} 跳。{{reason}}' },
+  hiddenHop: { title: '请求到此为止', text: '请求在这里中断了。这道练习就是要你找出原因。' },
   hop: {
     dns: { title: 'DNS：{{host}} 是 {{addresses}}', text: 'Pod 依次尝试各个搜索域，直到解析成功，得到 {{name}} 的地址。' },
     dnsHeadless: { title: 'DNS 直接返回 Pod 的地址', text: '无头 Service 没有集群 IP。DNS 回答 {{addresses}}，由客户端自己选一个。' },
@@ -148,7 +148,7 @@ export default {
       title: 'NetworkPolicy 拦截了 DNS',
       text: 'NetworkPolicy {{policy}} 丢弃了 DNS 查询，名字无法解析。请放行发往 DNS Pod 的 UDP 53 端口。',
     },
-    dnsSilent: { title: 'DNS 没有应答', text: '没有 DNS 服务器回应。请检查 kube-system 中的 CoreDNS Pod 和 kube-dns Service。' },
+    dnsSilent: { title: 'DNS 没有响应', text: '没有 DNS 服务器响应。请检查 kube-system 中的 CoreDNS Pod 和 kube-dns Service。' },
     leavePod: {
       title: '从 Pod 的 eth0 发出',
       text: '{{pod}} 的 eth0 是一根虚拟网线的一端，另一端 {{veth}} 插在 {{node}} 的网桥 {{bridge}} 上。',
@@ -272,7 +272,7 @@ export default {
       title: '{{port}} 端口无人监听',
       text: '数据包到达了 {{pod}}，但被拒绝。请对照所用端口（或 Service 的 targetPort）与程序实际监听的端口。',
     },
-    noAnswer: { title: '没有及时应答', text: '数据包已发给 {{pod}}，但客户端没等到回复就放弃了。' },
+    noAnswer: { title: '响应超时', text: '数据包已发给 {{pod}}，但客户端没等到回复就放弃了。' },
     proxyRule: { title: '{{kind}} 规则 {{rule}}', text: '代理读取主机名和路径 {{request}}，匹配到规则 {{rule}}，其后端是 {{backend}}。' },
     proxyWeighted: {
       title: '{{kind}} 规则 {{rule}}，后端占比 {{percent}}%',
@@ -290,8 +290,8 @@ export default {
       title: '回包的地址被还原',
       text: '{{pod}} 向 {{address}} 回复。{{node}} 还原最初的地址，所以客户端收到的回复正来自它所访问的地址。',
     },
-    standInCall: { title: '替身调用下一层', text: '为了应答这个请求，{{pod}} 按配置里的地址新建了一条自己的连接。' },
-    replyAfterCalls: { title: '回包返回', text: '各个调用结束后，{{pod}} 写出自己的应答，通过第一条连接发回。' },
+    standInCall: { title: '替身调用下一层', text: '为了响应这个请求，{{pod}} 按配置里的地址另建了一条连接。' },
+    replyAfterCalls: { title: '回包返回', text: '各个调用结束后，{{pod}} 生成响应，通过第一条连接发回。' },
     replyProxied: { title: '回包经代理返回', text: '{{pod}} 回复代理，代理再通过第一条连接回复客户端。' },
   },
 } as const;

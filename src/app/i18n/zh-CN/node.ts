@@ -29,7 +29,7 @@ export default {
   vethHint: 'veth pair 是一根虚拟网线：一端是这里的 eth0，另一端是网桥 {{bridge}} 上的 {{name}}。',
   hostNetwork: '使用宿主机的网络',
   stage: { label: '启动过程', volumes: '挂载卷', sandbox: '沙箱', init: 'Init 容器', sidecar: '边车容器', container: '应用容器' },
-  pause: { running: '持有命名空间', starting: '正在创建命名空间', waiting: '没有沙箱' },
+  pause: { running: '维持命名空间', starting: '正在创建命名空间', waiting: '没有沙箱' },
   state: {
     created: '已创建',
     waiting: '排队等待启动',

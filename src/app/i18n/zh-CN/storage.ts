@@ -9,7 +9,7 @@ export default {
   useClass: '在这里，请改用 storageClassName: {{name}} 的 PVC。',
   empty: {
     title: '还没有持久卷',
-    text: 'Pod 通过 PersistentVolumeClaim 把数据存到磁盘上。在三种磁盘上各启动一个应用程序，再给 node-1 断电，看看哪些数据能随 Pod 迁移。',
+    text: 'Pod 通过 PersistentVolumeClaim 把数据存到磁盘上。用三种磁盘各启动一个应用，再给 node-1 断电，看看哪些数据能随 Pod 迁移。',
     inLesson: '创建 PVC 或持久卷之后，它们会显示在这里。',
     sample: '运行 three-disks.yaml',
   },
@@ -37,7 +37,7 @@ export default {
     lost: '节点已断电',
   },
   disk: {
-    free: '空闲磁盘，还没有写成持久卷',
+    free: '空闲磁盘，尚未创建持久卷',
     none: '还没有卷。',
     waitsForPod: '还没有卷。多数 StorageClass 要等 Pod 用到时才创建。',
     lost: '这个 PVC 的卷已不存在。',
@@ -45,7 +45,7 @@ export default {
     moreFiles_other: '另有 {{count}} 个文件',
     read: '在终端中显示 {{path}}',
     dirty: '最近一次写入目前只在节点内存中',
-    off: '随 {{place}} 一起断电',
+    off: '随 {{place}} 断电',
   },
   system: {
     local: { name: '本地磁盘', rule: '只在 {{place}} 上' },

@@ -16,7 +16,7 @@ export default {
   by: '每步',
   granularity: { message: '一条消息', request: '一个请求', phase: 'Pod 的一个阶段', quiet: '直到静止' },
   speed: '速度',
-  byBeat: '一步一步',
+  byBeat: '逐步播放',
   byClock: '按虚拟时钟',
   beats: '×{{speed}}',
   realtime: '实时 ×{{speed}}',

@@ -39,6 +39,6 @@ export default {
   },
   inviteTo: '{{action}}：{{name}}',
   details: '详情',
-  hint: '点一下视图中的东西，还可以继续试。',
+  hint: '点击视图中的元素，可以继续尝试。',
   takeBack: '撤销我的改动',
 };

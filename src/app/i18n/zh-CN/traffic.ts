@@ -26,7 +26,7 @@ export default {
     cautious: '保守估算：计入新 Pod',
     min: '已到下限 {{replicas}}',
     max: '已到上限 {{replicas}}',
-    stabilizing: '距离缩容还有',
+    stabilizing: '距缩容',
     stabilizingHint: '在稳定窗口内，自动扩缩器采用最近最高的建议值，以防负载再次升高。',
   },
   chart: {

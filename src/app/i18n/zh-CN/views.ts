@@ -12,7 +12,7 @@ export default {
   },
   hint: {
     flow: '各个组件分别做了什么',
-    cluster: '机器、机器上的 Pod，以及它们经历了什么',
+    cluster: '各台机器、上面的 Pod 及其变化',
     apps: '你的应用：谁调用谁，数据在哪里',
     scheduling: '调度器如何选择节点',
     network: 'Service、网络策略和请求经过的路径',

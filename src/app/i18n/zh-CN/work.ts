@@ -82,7 +82,7 @@ export default {
       sessionTooLarge: '{{name}} 超过了集群文件的上限 {{totalMb}} MB。',
       unreadable: '无法读取 {{name}}。请确认文件还在，并且你有读取权限。',
       damaged: '{{name}} 不完整或被改动过，无法读取其中的集群。请重新下载。',
-      newer: '{{name}} 来自更新版本的 Wheelhouse。请重新加载页面以更新。',
+      newer: '{{name}} 来自较新版本的 Wheelhouse。请刷新页面以更新。',
     },
   },
 };

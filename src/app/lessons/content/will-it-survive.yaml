@@ -5,7 +5,7 @@ title:
   zh-CN: 扛得住吗？
 about:
   en: Predict what failures would cost a fragile shop, try them in copies, and make the shop survive.
-  zh-CN: 预测各种故障会给一个脆弱的网店带来什么损失，在集群的拷贝里模拟一遍，再动手加固。
+  zh-CN: 预测各种故障会给一个脆弱的网店带来什么损失，在集群副本里模拟一遍，再动手加固。
 # The map in Apps would give the first prediction away.
 view: flow
 cluster: { behaviorVersion: 7 }
@@ -93,7 +93,7 @@ setup:
 tasks:
   - ask:
       en: In the **Apps** view, the shield button, **Will it survive?**, plays each failure in a copy of the cluster. Run it. Open the row that lost data. In which directory does MySQL keep its files?
-      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，它会在集群的拷贝里把每种故障模拟一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
+      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，它会在集群副本里把每种故障模拟一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
     predict:
       - ask:
           en: In this shop, `web` stores each visit in `mysql`. Read `mysql.yaml`. What would it cost if the pod of `mysql` were deleted?
@@ -101,14 +101,14 @@ tasks:
         options:
           - text:
               en: Some visits, and all the data
-              zh-CN: 一些访问，以及全部数据
+              zh-CN: 部分请求失败，数据全部丢失
             right: true
             because:
               en: The file has a claim, but no pod mounts it. MySQL writes inside its container.
               zh-CN: 文件里虽然有 PVC，却没有 Pod 挂载它，MySQL 写的是容器里的目录。
           - text:
               en: Some visits, but the claim keeps the data
-              zh-CN: 一些访问，但 PVC 保住了数据
+              zh-CN: 部分请求失败，但 PVC 保住了数据
             because:
               en: A claim keeps only what is written where it is mounted, and no pod mounts this one.
               zh-CN: PVC 只保存写到挂载目录里的内容，而这个 PVC 根本没有被挂载。

@@ -71,7 +71,7 @@
     zh-CN: API 优先级和公平性
   about:
     en: 'Eight requests compete for three seats: three wait, two get 429 and are retried. Click the API server to see its priority levels.'
-    zh-CN: 八个请求争用三个席位：三个排队，两个收到 429 后重试。点击 API 服务器可查看各个优先级。
+    zh-CN: 八个请求争用三个并发名额：三个排队，两个收到 429 后重试。点击 API 服务器可查看各个优先级。
   topic: api-request
   file:
     name: fairness.yaml
@@ -135,7 +135,7 @@
                 image: nginx:1.27
     comments:
       - en: 3 of the API server's 600 seats.
-        zh-CN: API 服务器共 600 个席位，分到 3 个。
+        zh-CN: API 服务器共 600 个并发名额，分到 3 个。
       - en: Any more are rejected with 429.
         zh-CN: 再多的请求以 429 拒绝。
       - en: Which requests use that level.

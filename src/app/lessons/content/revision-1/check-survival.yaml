@@ -129,7 +129,7 @@ tasks:
         fails: 1
 debrief:
   en: Replicas protect a site only if they do not all fail together. Leave the choice of nodes to the scheduler, which spreads them.
-  zh-CN: 副本不会同时出故障，才能保护网站。把选节点的事交给调度器，它会把副本分散开。
+  zh-CN: 副本要分散部署，才不会一起宕机。把选节点的事交给调度器，它会把副本分散开。
 ability:
   en: Make a site survive the loss of a node.
   zh-CN: 让网站经得起一个节点的故障。
