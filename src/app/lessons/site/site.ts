@@ -1,4 +1,5 @@
 // The student's site, which the lessons of the core path hand on to each other. This file has what needs no YAML parser.
+import type { Language } from '#lib/base/languages.ts';
 import type { SiteStart } from '#app/state/clusters/cluster.ts';
 
 /** The states of the site, in order. `none` is the state before its first lesson. */
@@ -25,6 +26,9 @@ export const PAGE = 'index.html';
 export type SiteChoices = Pick<SiteStart, 'words' | 'nodePort'>;
 
 export const DEFAULT_CHOICES: SiteChoices = { words: 'Hello from my site', nodePort: 30_080 };
+
+/** The site's words for a student or a class who has not chosen any. */
+export const SAMPLE_WORDS: Readonly<Record<Language, string>> = { en: DEFAULT_CHOICES.words, 'zh-CN': '欢迎来到我的网站' };
 
 export const isAtLeast = (stage: StageName, other: StageName): boolean => STAGE_NAMES.indexOf(stage) >= STAGE_NAMES.indexOf(other);
 

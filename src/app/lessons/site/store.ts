@@ -1,11 +1,12 @@
 // The student's site in the browser's storage. Each lesson has its own copy, so redoing an early one leaves the later ones as they are.
 import { isObject } from '#lib/base/is-object.ts';
+import type { Language } from '#lib/base/languages.ts';
 import type { SiteStart } from '#app/state/clusters/cluster.ts';
 import { checkSite } from '#app/state/clusters/progress.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 import { CORE_PATH } from '../content/course.ts';
 import { releasedWords } from './released-words.ts';
-import { DEFAULT_CHOICES, type SiteChoices } from './site.ts';
+import { DEFAULT_CHOICES, SAMPLE_WORDS, type SiteChoices } from './site.ts';
 
 const KEY = 'lessons.site';
 
@@ -46,7 +47,8 @@ export function storedSite(): StoredSite {
 /** Returns whether the browser has accepted it. */
 export const storeSite = (site: StoredSite): boolean => writeStored(KEY, JSON.stringify(site));
 
-export const siteWords = (): string => (storedSite().choices ?? DEFAULT_CHOICES).words;
+export const siteChoices = (language: Language): SiteChoices =>
+  storedSite().choices ?? { ...DEFAULT_CHOICES, words: SAMPLE_WORDS[language] };
 
 /** Records how the student has left a lesson that began with `start`. Only a choice that they have just changed becomes their latest. */
 export function withLeftSite({ choices, left }: StoredSite, lessonId: string, start: SiteChoices, site: SiteStart): StoredSite {

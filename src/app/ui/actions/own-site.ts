@@ -5,11 +5,12 @@ import { usedFiles } from '#app/lessons/run/used-files.ts';
 import { type SiteEntry, enterSite } from '#app/lessons/site/entry.ts';
 import { readLeftSite } from '#app/lessons/site/left.ts';
 import { DEFAULT_CHOICES, MANIFEST } from '#app/lessons/site/site.ts';
-import { storeSite, storedSite, withLeftSite } from '#app/lessons/site/store.ts';
+import { siteChoices, storeSite, storedSite, withLeftSite } from '#app/lessons/site/store.ts';
 import { useLesson } from '#app/lessons/state.ts';
 import { storedIds } from '#app/lessons/stored-progress.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { useWorld, world } from '#app/state/store.ts';
+import { usePreferences } from '../kit/preferences.ts';
 import { flushEdits, shownFiles, useFiles } from './files/files.ts';
 
 /** Returns the open lesson if it is the student's own work on their site. Homework is not, and a link may hold somebody else's. */
@@ -72,5 +73,7 @@ useFiles.subscribe(({ files }, before) => {
 /** Returns how the student would now enter a lesson, or undefined if it is not about their site. */
 export async function siteEntryOf(lesson: Lesson): Promise<SiteEntry | undefined> {
   await keepSite().catch(() => undefined);
-  return enterSite(lesson, storedSite(), storedIds('finished'));
+
+  const choices = siteChoices(usePreferences.getState().language);
+  return enterSite(lesson, { ...storedSite(), choices }, storedIds('finished'));
 }

@@ -65,7 +65,8 @@ export function setPreference<K extends keyof Preferences>(key: K, value: Prefer
   void show(usePreferences.getState());
 }
 
-const wantedPreferences = (): Preferences => initialPreferences(globalThis.location.search, readStored, globalThis.navigator.language);
+export const wantedPreferences = (): Preferences =>
+  initialPreferences(globalThis.location.search, readStored, globalThis.navigator.language);
 
 /** An explainer is read at the usual size. Presenter mode returns after it. */
 const wantsPresenter = (): boolean => !isReading() && wantedPreferences().presenter;

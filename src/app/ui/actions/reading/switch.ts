@@ -19,6 +19,7 @@ import { isReading, leaveTrialPreview } from '#app/state/mode.ts';
 import { type ReadingPlace, pageAddress, readingPlaceOf } from '#app/state/reading.ts';
 import { IN_LESSON, readStored, writeStored } from '#app/state/storage.ts';
 import { isLeavingReading, restoreWork, setLeavingReading, suspendWork } from '#app/state/suspended-work.ts';
+import { usePreferences } from '../../kit/preferences.ts';
 import { notify } from '../../kit/notices.ts';
 import { closeLessonMenu } from '../course-menu.ts';
 import { setKnobValues } from '../knobs.ts';
@@ -70,7 +71,8 @@ export async function readAt(address: URL, isInHistory = false): Promise<void> {
   if (!place) return;
 
   const mine = ++requests;
-  const explainer = EXPLAINER_IDS.includes(place.id) ? await loadOwnExplainer(place.id).catch(() => undefined) : undefined;
+  const { language } = usePreferences.getState();
+  const explainer = EXPLAINER_IDS.includes(place.id) ? await loadOwnExplainer(place.id, language).catch(() => undefined) : undefined;
   // Back may be pressed while a lesson is still being opened.
   await lastLeave;
   if (mine !== requests) return;

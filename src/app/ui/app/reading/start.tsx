@@ -18,7 +18,7 @@ import { addressedValues } from '../../actions/reading/address.ts';
 import { openExplainer } from '../../actions/reading/reader.ts';
 import { paragraphAt, setWorkbenchStarter } from '../../actions/reading/switch.ts';
 import { initialPreferences } from '../../kit/initial-preferences.ts';
-import { startPreferences } from '../../kit/preferences.ts';
+import { startPreferences, wantedPreferences } from '../../kit/preferences.ts';
 import { ReadingLayout } from '../App.tsx';
 import { connectAfterReading } from '../connect.ts';
 import { enableStyles } from '../first-styles.ts';
@@ -63,7 +63,8 @@ export async function startReadingPage(root: HTMLElement, place: ReadingPlace): 
   // Start the worker now, so that it downloads while the page is drawn.
   worker();
 
-  const loading = EXPLAINER_IDS.includes(id) ? loadOwnExplainer(id).catch(() => 'notLoaded' as const) : ('unknown' as const);
+  const { language } = wantedPreferences();
+  const loading = EXPLAINER_IDS.includes(id) ? loadOwnExplainer(id, language).catch(() => 'notLoaded' as const) : ('unknown' as const);
   if (isStaticPage) await loadFirstStyles();
   else enableStyles();
 

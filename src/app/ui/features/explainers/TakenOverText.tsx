@@ -24,7 +24,9 @@ function addressBack({ id, stop }: ParagraphAddress): URL {
 export function TakenOverText({ id, stop }: ParagraphAddress): React.ReactNode {
   const { t } = useTranslation('explainer');
   const language = usePreferences((state) => state.language);
-  const explainer = useResolved(useCallback(async () => (EXPLAINER_IDS.includes(id) ? loadOwnExplainer(id) : undefined), [id]));
+  const explainer = useResolved(
+    useCallback(async () => (EXPLAINER_IDS.includes(id) ? loadOwnExplainer(id, language) : undefined), [id, language]),
+  );
   // The paragraph belongs to the cluster that came with it, and an explainer that is opened later changes the address.
   const [isClosed, setClosed] = useState(() => !new URLSearchParams(globalThis.location.search).has(TAKEN_OVER_PARAMETER));
 

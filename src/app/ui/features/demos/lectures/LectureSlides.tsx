@@ -3,7 +3,7 @@ import '../../../kit/texts/demos.ts';
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useShallow } from 'zustand/react/shallow';
-import { DEFAULT_CHOICES } from '#app/lessons/site/site.ts';
+import { SAMPLE_WORDS } from '#app/lessons/site/site.ts';
 import { changeLecture, useLecture } from '#app/lectures/state.ts';
 import { coverTools } from '../../../actions/layout.ts';
 import { isImeKey } from '../../../kit/ime.ts';
@@ -28,12 +28,13 @@ function useSlide(): LectureSlide | undefined {
 function WordsField(): React.JSX.Element {
   const { t } = useTranslation('demos');
   const words = useLecture((state) => state.words);
+  const language = usePreferences((state) => state.language);
   return (
     <label className={styles['words']}>
       {t('lecture.words')}
       <input
         value={words}
-        placeholder={DEFAULT_CHOICES.words}
+        placeholder={SAMPLE_WORDS[language]}
         maxLength={WORDS_LENGTH_MAX}
         autoComplete="off"
         data-testid="lecture-words"

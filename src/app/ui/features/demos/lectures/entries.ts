@@ -5,6 +5,7 @@ import type { Lecture } from '#app/lectures/lecture.ts';
 import { lectureDemo } from '#app/lectures/ready/demo.ts';
 import { partTexts } from '#app/lectures/ready/text.ts';
 import type { SlidePlace } from '#app/lectures/state.ts';
+import { DEFAULT_CHOICES, SAMPLE_WORDS } from '#app/lessons/site/site.ts';
 import { slidesIn } from '#app/sheets/slides/markdown.ts';
 import { usePreferences } from '../../../kit/preferences.ts';
 
@@ -16,9 +17,10 @@ export function slidesOf({ readyId }: Lecture, index: number, side: SlidePlace['
   return part ? part[side].flatMap((markdown) => slidesIn(markdown)) : [];
 }
 
-/** The entry must not be a teacher's own. Without words, the site keeps those of the explainer. */
+/** The entry must not be a teacher's own. Without words, the site has the sample's. */
 export async function loadEntryExplainer({ readyId, entries }: Lecture, index: number, words: string): Promise<Explainer> {
   const standard = await loadExplainer(entries[index]?.id ?? '');
-  const explainer = words.trim() === '' ? standard : (await import('#app/explainers/site-words.ts')).withWords(standard, words);
+  const shown = words.trim() || SAMPLE_WORDS[usePreferences.getState().language];
+  const explainer = shown === DEFAULT_CHOICES.words ? standard : (await import('#app/explainers/site-words.ts')).withWords(standard, shown);
   return readyId ? lectureDemo(readyId, index, explainer) : explainer;
 }
