@@ -165,7 +165,7 @@ function Reading({ explainer }: { readonly explainer: Explainer }): React.JSX.El
 
   return (
     <main className={styles['columns']}>
-      <div className={styles['column']}>
+      <div className={styles['column']} data-guessing={isAsking || undefined}>
         <ReaderText explainer={explainer} />
         {step !== 'check' && <StepAnnouncement explainer={explainer} />}
         {!isStacked && <Stepper explainer={explainer} />}
