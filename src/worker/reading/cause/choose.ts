@@ -6,6 +6,7 @@
 import type { CauseChoice, CauseTarget, ClusterCause, NamedCause } from '#protocol/cluster-cause.ts';
 import { keyOf } from '#sim/api/meta.ts';
 import type { Kernel } from '#sim/kernel/kernel.ts';
+import { ClusterReader } from '../cluster-reader.ts';
 import type { History } from '../lanes/history.ts';
 import type { Moment } from '../lanes/records.ts';
 import type { Scope, ScopedPod } from '../lanes/scope.ts';
@@ -129,6 +130,11 @@ function findForStep(candidates: readonly Candidate[], { kinds, focus }: NonNull
 /** That a controller found no pods at all is its reason while it creates them. Beside the running pods, it would read as their number. */
 const isFirstCount = ({ detail }: Candidate): boolean => detail?.code === 'wanted' && detail.params?.['had'] === 0;
 
+/** Once an outdated pod has gone, the picture rests on the new pods, and not on its deletion. */
+function isFinishedUpdate({ deed, target }: Candidate, kernel: Kernel): boolean {
+  return deed.code === 'deleteOld' && target.type === 'pod' && !new ClusterReader(kernel).get(`/registry/pods/${target.key}`);
+}
+
 /** @param notBefore events up to this position are over, unless they are asked for by name */
 export function chooseCause(sources: CauseSources, choice: CauseChoice, notBefore = 0): ClusterCause | undefined {
   const { named, step } = choice;
@@ -138,7 +144,7 @@ export function chooseCause(sources: CauseSources, choice: CauseChoice, notBefor
   const byName = named && (findNamed(candidates, named) ?? findNamed(standingEvents(sources), named));
   const current = candidates.filter(({ position }) => position > notBefore);
   const chosen = byName ?? (step ? findForStep(current, step) : weightiest(current));
-  if (!chosen) return undefined;
+  if (!chosen || (!byName && !step && isFinishedUpdate(chosen, sources.kernel))) return undefined;
 
   const { kind, actor, target, deed, amount, sum, tone, messageIds } = chosen;
   const detail = !step && isFirstCount(chosen) ? undefined : chosen.detail;
