@@ -218,7 +218,7 @@ async function marks(page: Page, language: Language): Promise<void> {
 }
 
 async function demo(page: Page, language: Language): Promise<void> {
-  await page.goto(`./?lang=${language}&demo=flow&presenter=on`);
+  await page.goto(`./?lang=${language}&demo=self-healing&presenter=on`);
   await page.locator('[data-testid=demo-strip][data-phase=done]:not([data-moving])').waitFor();
   while (!(await stopOf(page)).includes('question')) await clickOnce(page, 'PageDown');
   await page.keyboard.type('a12b7c3');

@@ -363,6 +363,8 @@ export interface ClusterTraffic {
   readonly visits: readonly ClusterVisit[];
   /** The number of the visitors' requests that have failed since the current action began. */
   readonly failed: number;
+  /** Their requests were failing already when it began. */
+  readonly wasFailing?: boolean;
   /** Requests per second. It is 0 for a browser that does not keep reloading. */
   readonly rate: number;
   /** The fraction of the last few seconds' requests that failed, from 0 to 1. */

@@ -175,6 +175,8 @@ export interface VisitorsLane {
   readonly target: string;
   readonly intervals: readonly Interval[];
   readonly outages: readonly Outage[];
+  /** The outage that was under way when the action began, up to that moment. */
+  readonly earlierOutage: Outage | undefined;
 }
 
 /** Fewer rounds than this are no loop. */

@@ -20,6 +20,12 @@ test('the marks keep a short outage in sight, until an action begins after it', 
   expect(strip([200, -5, 70], 25e6)).toBe('||||||||||||||||');
 });
 
+test('while failures come and go, the crosses have their true share of the marks', () => {
+  const crosses = (run: number[]) => strip([200, ...Array.from({ length: 30 }, () => run).flat()]).match(/x/g)?.length;
+
+  expect([crosses([8, -4]), crosses([2, -1]), crosses([-12, 4])]).toEqual([6, 6, 12]);
+});
+
 test('a long outage fills the strip, and so does a long time after it', () => {
   expect(strip([200, -779])).toBe('xxxxxxxxxxxxxxxx');
   expect(strip([200, -779, 1200])).toBe('||||||||||||||||');

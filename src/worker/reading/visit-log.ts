@@ -17,6 +17,23 @@ const EARLIER_US = 1_500_000;
 /** A long run has one mark for each of these times. */
 const MARK_US = { answered: 4_000_000, failed: 1_000_000 };
 
+/** Failures come and go if the latest visits have this many runs of them. */
+const INTERMITTENT = { visits: 4 * MARKS_MAX, failedRuns: 3 };
+
+/** While failures come and go, returns marks of which the true share are crosses. */
+function proportionalMarks(runs: readonly VisitRun[]): VisitLog['marks'] | undefined {
+  const visits = runs
+    .slice(-INTERMITTENT.visits)
+    .flatMap(({ hasFailed, count }) => Array.from({ length: Math.min(count, INTERMITTENT.visits) }, () => hasFailed))
+    .slice(-INTERMITTENT.visits);
+  const failedRuns = visits.filter((hasFailed, index) => hasFailed && !visits[index - 1]).length;
+  if (failedRuns < INTERMITTENT.failedRuns || visits.length < INTERMITTENT.visits) return undefined;
+
+  const visitsPerMark = visits.length / MARKS_MAX;
+  const crossesBefore = (mark: number): number => Math.round(visits.slice(0, mark * visitsPerMark).filter(Boolean).length / visitsPerMark);
+  return Array.from({ length: MARKS_MAX }, (_, mark) => (crossesBefore(mark + 1) > crossesBefore(mark) ? 'failed' : 'answered'));
+}
+
 /**
  * Samples the visits since a time. Of a run, it takes the 1st, 2nd, 4th, 8th and so on, so that a short outage stays in sight.
  * A run that lasts gains marks with time, and so fills the strip. The visits of the first run fill what is left.
@@ -27,6 +44,8 @@ export function marksOf(runs: readonly VisitRun[], sinceUs: number): VisitLog['m
   const lastEarlier = runs.findLastIndex(({ hasFailed, endUs }) => hasFailed && endUs < sinceUs - EARLIER_US);
 
   const shown = runs.slice(lastEarlier + 1);
+  const proportional = proportionalMarks(shown);
+  if (proportional) return proportional;
 
   const marks = shown.flatMap(({ hasFailed, count, endUs }, index) => {
     const lengthUs = endUs - (shown[index - 1]?.endUs ?? -Infinity);

@@ -458,6 +458,8 @@ export default {
     visitors: '{{rate}} visitors/s',
     failing: '{{percent}}% fail',
     failed: '{{number}} failed',
+    failedEarlier: '{{number}} failed earlier',
+    failedMore: '{{number}} more failed',
     reloading: 'Browser, reloading',
     earlier: 'Browser, earlier',
     balancer: 'Load balancer',

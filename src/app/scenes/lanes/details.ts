@@ -136,6 +136,13 @@ function outageShapes({ outages, hasStrip }: VisitorsRow, frame: RowFrame, flowY
   return { bars, labels };
 }
 
+/** Covers the time before the action. */
+function earlierOutageBar({ left, scale, startUs, obstacles, t }: RowFrame, y: number, height: number): Bar {
+  const end = xAt(scale, startUs);
+  const label = placeLabel([t('outage.all')], freeParts([left, end], obstacles), 7);
+  return { id: 'earlier outage', x: left, y, width: end - left, height, look: 'outage', label: label && { ...label, x: label.x - left } };
+}
+
 /** An outage ends with the sending of its last failed visit, which may have waited for three seconds since. */
 const STILL_FAILING_US = 4_500_000;
 
@@ -144,7 +151,8 @@ export function drawVisitors(row: VisitorsRow, frame: RowFrame): Shapes {
   const height = barHeightIn(frame.height - strip - 2);
   const y = frame.y + strip + (frame.height - strip - height) / 2;
   const failures = outageShapes(row, frame, y, height);
-  const taken = [...frame.obstacles, ...failures.bars.filter((bar) => bar.y + bar.height > y).map(rangeOf)];
+  const outageBars = row.wasDown ? [earlierOutageBar(frame, y, height), ...failures.bars] : failures.bars;
+  const taken = [...frame.obstacles, ...outageBars.filter((bar) => bar.y + bar.height > y).map(rangeOf)];
 
   // While every visit fails, the rate's words must not lengthen the bar beyond the outage, which would look like a recovery.
   const last = row.outages.at(-1);
@@ -154,11 +162,11 @@ export function drawVisitors(row: VisitorsRow, frame: RowFrame): Shapes {
   const flow = row.intervals.flatMap((interval, index): Bar | [] => {
     const [x, end] = barRange(interval, frame);
     const room: Range = [x, end - 1.5];
-    const isServed = row.outages.length === 0 && interval.isOpen;
+    const isServed = outageBars.length === 0 && interval.isOpen;
     const forms = intervalForms(interval, frame.t, isServed ? 'visitorsServed' : 'visitors');
     const label = placeLabel(forms, freeParts([x, Math.min(room[1], failingUntilX)], taken), 7);
     const width = drawnWidth(interval, room, label, frame);
     return width > 0 ? { id: String(index), x, y, width, height, look: 'visitors', label: label && { ...label, x: label.x - x } } : [];
   });
-  return { bars: [...flow, ...failures.bars], labels: failures.labels, figures: [] };
+  return { bars: [...flow, ...outageBars], labels: failures.labels, figures: [] };
 }

@@ -73,6 +73,8 @@ export interface BandRow extends Heading {
 export interface VisitorsRow extends Heading, Pick<Lane, 'intervals'> {
   readonly type: 'visitors';
   readonly outages: readonly Outage[];
+  /** Every visit was failing when the action began. */
+  readonly wasDown: boolean;
   /** The outages have a strip above the bar. Where height is short, they cover the bar instead. */
   readonly hasStrip: boolean;
 }

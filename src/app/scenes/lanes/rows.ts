@@ -6,7 +6,7 @@ import type { Versions } from '../diagram/revisions.ts';
 import { type PodLine, countPods, isJobPod, lineOf, linesOf, mergeAlike, mergeLooping } from './pod-lines.ts';
 import { type Detail, podRows } from './pod-rows.ts';
 import { type BarsRow, type Row, leastHeight } from './row.ts';
-import type { LanesText } from './words.ts';
+import { type LanesText, isComplete } from './words.ts';
 
 export interface RowOptions {
   readonly t: LanesText;
@@ -75,13 +75,14 @@ function nodeRows(nodes: readonly NodeLane[], startUs: number, mergesAlike: bool
 }
 
 function visitorRows({ visitors }: Lanes, height: number, t: LanesText): readonly Row[] {
-  return visitors.map(({ target, intervals, outages }) => ({
+  return visitors.map(({ target, intervals, outages, earlierOutage }) => ({
     type: 'visitors',
     id: target,
     name: t('row.visitors'),
     note: visitors.length > 1 ? nameIn(target) : undefined,
     intervals,
     outages,
+    wasDown: earlierOutage !== undefined && isComplete(earlierOutage),
     hasStrip: outages.length > 0 && height >= STRIP_FROM_HEIGHT,
   }));
 }

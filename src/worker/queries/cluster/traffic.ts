@@ -110,9 +110,11 @@ function trafficOfVisitors(
   const chosen = chooseVisits(endedVisits(routes, [target, group], connections, log.address), services, routes.places);
   const visits = chosen.map((visit) => (visit.isCurrent ? visit : { ...visit, marks: marksUpTo(group, visit.number, sinceUs) }));
 
-  const outages = scope?.subjects.visitors.get(target)?.life.outages(scope.span) ?? [];
+  const life = scope?.subjects.visitors.get(target)?.life;
+  const outages = (scope && life?.outages(scope.span)) ?? [];
   const failed = outages.reduce((sum, outage) => sum + outage.failed, 0);
-  const traffic = { source: 'visitors', target, rate, failing, failed, log, visits } as const;
+  const wasFailing = scope !== undefined && life?.outageAt(scope.span.from) !== undefined;
+  const traffic = { source: 'visitors', target, rate, failing, failed, wasFailing, log, visits } as const;
 
   const recent = connections.filter(({ atUs }) => atUs >= kernel.nowUs - WINDOW_US);
   const found = routesOf(routes, OUTSIDE, recent);

@@ -45,6 +45,16 @@ describe('the lanes show', () => {
     expect(waits).toMatchObject([{ of: 'node', id: 'node-2', reason: 'poweredOff' }]);
   });
 
+  test('an outage that began before the action', () => {
+    const cluster = SITUATIONS.lostNode();
+    expect(lanesOf(cluster).visitors[0]?.earlierOutage).toBeUndefined();
+
+    cluster.run(['scale', 'deployment/web', '--replicas=0'], 20);
+    cluster.run(['scale', 'deployment/web', '--replicas=1'], 20);
+    const { from, visitors } = lanesOf(cluster);
+    expect(seconds(from.atUs - visitors[0]!.earlierOutage!.fromUs)).toBeGreaterThanOrEqual(18);
+  });
+
   test('the failures of a liveness probe, and each kill', () => {
     const cluster = SITUATIONS.probes();
     const { life, containers } = firstPod(lanesOf(cluster));

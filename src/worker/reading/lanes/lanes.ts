@@ -127,6 +127,7 @@ function visitorsLanes({ subjects, span }: Scope): readonly VisitorsLane[] {
     target,
     intervals: life.rates.intervals(span),
     outages: life.outages(span),
+    earlierOutage: life.outageAt(span.from),
   }));
   return lanes.filter(({ intervals }) => intervals.length > 0);
 }

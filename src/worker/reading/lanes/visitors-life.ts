@@ -1,5 +1,5 @@
 // Folds the visits to one Service or Ingress into their rate and their outages.
-import type { Outage } from '#protocol/lanes.ts';
+import type { LaneMoment, Outage } from '#protocol/lanes.ts';
 import type { VisitorsFact } from '#sim/wire/facts.ts';
 import type { FactRecord } from './records.ts';
 import { type Entry, Phases, type Span, Timeline } from './timeline.ts';
@@ -8,6 +8,9 @@ export type VisitorsRecord = FactRecord<VisitorsFact>;
 
 /** Failures that end further apart than this belong to different outages. */
 const OUTAGE_GAP_US = 5_000_000;
+
+/** Visits are still failing if one has failed within this time. */
+const STILL_FAILING_US = 1_500_000;
 
 /** A failed visit. The sums are those of all visits that ended before it. */
 interface Failure {
@@ -38,6 +41,15 @@ export class VisitorsLife {
       this.failed += weight;
     }
     this.total += weight;
+  }
+
+  /** Returns the outage that is under way at a moment, as far as it has come. */
+  outageAt(moment: LaneMoment): Outage | undefined {
+    const last = this.failures.at(moment.position);
+    if (!last || moment.atUs - last.atUs > STILL_FAILING_US) return undefined;
+
+    const { position } = this.failures.entries[last.value.outageStart] as Entry<Failure>;
+    return this.outages({ from: { position: position - 1, atUs: 0 }, to: moment }).at(-1);
   }
 
   /** An outage lasts from the sending of its first failed visit to that of its last. */

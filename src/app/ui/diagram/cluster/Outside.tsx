@@ -93,14 +93,16 @@ function OutsiderFigure({ outsider, placed, origin }: OutsiderProps): React.JSX.
 
 /** Names the browser or the visitors above their window, and counts the visits that have failed. */
 function windowTitle(outsider: Outsider, landed: Landed, { request, backRowPx }: ClusterScene, t: ClusterText): readonly Text[] {
-  const { rate = 0, failed = 0 } = landed.traffic ?? {};
+  const { rate = 0, failed = 0, wasFailing = false } = landed.traffic ?? {};
   if (outsider.type !== 'visitors') {
     const isCurrent = request?.client === 'browser' && !request.isOutdated;
     return textOf('kind', t(`outsider.${rate > 0 ? 'reloading' : isCurrent ? 'browser' : 'earlier'}`));
   }
 
   const visitors = t('outsider.visitors', { rate: formatCount(outsider.traffic.rate) });
-  const failures = t('outsider.failed', { number: formatCount(failed) });
+  const hasRecovered = !landed.log.marks.includes('failed');
+  const wording = hasRecovered ? 'failedEarlier' : wasFailing ? 'failedMore' : 'failed';
+  const failures = t(`outsider.${wording}`, { number: formatCount(failed) });
   const forms = backRowPx === undefined ? [`${visitors} · ${failures}`, failures] : [failures];
   return failed > 0 ? textOf('state', forms, { tone: 'bad' }) : textOf('kind', visitors);
 }
