@@ -60,7 +60,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
     await main.click();
 
     await expect(main).toHaveText('Now power off a node');
-    for (const id of ['undo', 'faults', 'fact-pods', 'clock', 'pace', 'first-lesson']) await expect(page.getByTestId(id)).toBeVisible();
+    for (const id of ['undo', 'faults', 'fact-pods', 'clock', 'pace']) await expect(page.getByTestId(id)).toBeVisible();
     await settled(page);
     expect(await boxesOf(page, fixed)).toEqual(before);
     await expectAccessible(page);
@@ -80,6 +80,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
     await expect(page.getByTestId('view-tab-cluster')).toHaveAttribute('aria-selected', 'true');
     await expect(main).toHaveText('Now roll out a new version');
     await expect(narrator).toContainText('node-2');
+    await expect(page.getByTestId('first-lesson')).toBeInViewport({ ratio: 1 });
 
     expect(await kubectl(page, 'get nodes --no-headers')).toContainEqual(expect.stringMatching(/^node-2 NotReady/));
     const ready = (await listPods(page)).filter((pod) => pod.includes('True'));

@@ -9,7 +9,6 @@ import { useOfferName } from '../../actions/screen/main-offer.ts';
 import { closesDeployment, showTiers, useTiers } from '../../actions/screen/tiers.ts';
 import { showDecision } from '../../actions/show-decision.ts';
 import { Button } from '../../kit/Button.tsx';
-import { cx } from '../../kit/classNames.ts';
 import styles from './Narrator.module.css';
 
 async function openFirstTopic(): Promise<void> {
@@ -17,23 +16,20 @@ async function openFirstTopic(): Promise<void> {
   startCourse();
 }
 
-/** The way to the course, until the main button leads there itself. */
+/** The way to the course, until the main button leads there itself. After the first story, the question about the nodes has its place. */
 export function FirstLessonOffer(): React.ReactNode {
   const { t } = useTranslation('narrator');
   const offer = useOfferName();
   const isNewcomer = useIsNewcomer();
   // At the deeper levels, the caption's own buttons need the room once a message has been played.
   const hasRoom = useWorld((state) => state.status === 'ready' && (state.level === 'story' || isFresh(state)));
-  const isBetweenOffers = (offer === 'powerOff' || offer === 'newVersion') && !hasFinishedLessons();
+  const isBetweenOffers = offer === 'newVersion' && !hasFinishedLessons();
   if (!(isNewcomer || isBetweenOffers) || !hasRoom) return undefined;
 
-  // A narrow caption has room for one button, which after the first story is the question about the nodes.
-  const className = cx(isBetweenOffers && styles['course'], offer === 'powerOff' && styles['optional']);
   return (
     <Button
       look="outlined"
-      {...(isBetweenOffers && { icon: 'lesson' })}
-      className={className}
+      {...(isBetweenOffers && { icon: 'lesson', className: styles['course'] })}
       data-testid="first-lesson"
       onClick={() => void openFirstTopic().catch(reportFailure)}
     >
