@@ -10,7 +10,18 @@ test.each([
   ['nginx:9.99', true],
   ['ngnix:1.27', true],
 ])('a failed pull of %s is about another image than the file’s: %s', (image, expected) => {
-  expect(isAboutOtherImage({ symptom: { code: 'imageNeverPull', params: { image } } }, inputs)).toBe(expected);
+  expect(isAboutOtherImage({ symptom: { code: 'imageNeverPull', params: { image } }, fields: [] }, inputs)).toBe(expected);
+});
+
+test.each([
+  ['image', 'hotfix', true],
+  ['image', '1.27', false],
+  ['image', 'latest', false],
+  ['command', 'hotfix', false],
+])('a crash that is caused by the %s of a pod with the tag %s is about another image than the file’s: %s', (name, tag, expected) => {
+  const field = { key: 'pods/default/web', kind: 'Pod', namespace: 'default', name: 'web', path: `spec.containers[0].${name}` };
+
+  expect(isAboutOtherImage({ fields: [field] }, inputs, tag)).toBe(expected);
 });
 
 test('a file counts as edited only if it differs from what a command last read', () => {

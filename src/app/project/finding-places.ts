@@ -37,12 +37,21 @@ export function editedFile<File extends FileText>(files: readonly File[], inputs
   return files.find(({ name, text }) => (readTexts.get(name) ?? text) !== text);
 }
 
-/** Whether a finding is about an image that no applied file has named, as after `kubectl set image`. The file's own image is then not at fault. */
-export function isAboutOtherImage({ symptom }: Pick<Finding, 'symptom'>, inputs: readonly SessionInput[]): boolean {
-  if (!symptom || !('image' in symptom.params)) return false;
-  const texts = inputs.flatMap(filesRead).map(({ text }) => text);
-  // A kustomization has the name and the tag apart.
-  return !symptom.params.image.split(':').every((part) => texts.some((text) => text.includes(part)));
+/** Returns the name and the tag of the image at fault, which a kustomization has apart. Of an image that was pulled, only the tag is known. */
+function partsOfImage({ symptom, fields: [field] }: Pick<Finding, 'symptom' | 'fields'>, podTag: string): readonly string[] {
+  if (symptom && 'image' in symptom.params) return symptom.params.image.split(':');
+
+  // A file need not write the default tag.
+  return field?.path.endsWith('.image') && !field.source && podTag !== 'latest' ? [podTag] : [];
+}
+
+/**
+ * Whether a finding is about an image that no applied file has named, as after `kubectl set image`. The file's own image is then not at fault.
+ * @param podTag the image tag of a pod that shows the finding
+ */
+export function isAboutOtherImage(finding: Pick<Finding, 'symptom' | 'fields'>, inputs: readonly SessionInput[], podTag = ''): boolean {
+  const isNamed = (part: string): boolean => inputs.flatMap(filesRead).some(({ text }) => text.includes(part));
+  return !partsOfImage(finding, podTag).every(isNamed);
 }
 
 /** Undoes `namePrefix` and `nameSuffix`, overlay by overlay. With the prefix `dev-`, `dev-api` gives `dev-api` and `api`. */

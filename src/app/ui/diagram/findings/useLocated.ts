@@ -80,8 +80,10 @@ export function useLocated(given?: readonly Finding[]): readonly LocatedFinding[
   const files = useSearchedFiles();
   const inputs = useWorld((state) => state.model.inputs);
   return useMemo(() => {
+    const tagOf = ({ pods: [key = ''] }: Finding): string | undefined =>
+      useWorld.getState().model.pods.get(key.replace(/^pods\//, ''))?.version;
     const locate = (finding: Finding): readonly Place[] =>
-      placesOf(isAboutOtherImage(finding, inputs) ? { ...finding, fields: [] } : finding, files);
+      placesOf(isAboutOtherImage(finding, inputs, tagOf(finding)) ? { ...finding, fields: [] } : finding, files);
     return withProblemsBesideNotes(findings.map((finding, index) => ({ ...finding, places: index < MAX_LOCATED ? locate(finding) : [] })));
   }, [findings, files, inputs]);
 }
