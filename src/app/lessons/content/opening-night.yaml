@@ -29,7 +29,7 @@ setup:
 tasks:
   - title: { en: '8 pm: the doors open', zh-CN: 晚上八点，开门迎客 }
     ask:
-      en: Tonight, one pod can serve 100 visits a second, and each pod costs money. If things go wrong, repair them and press **Try again**. The clock goes back, and your changes stay.
+      en: 'Tonight, a pod serves 100 visits a second, and costs money. If things go wrong, repair them and **Try again**: the clock goes back, and your changes stay.'
       zh-CN: 今晚，一个 Pod 每秒能接待 100 次访问，而每个 Pod 都要花钱。要是出了岔子，先修好，再点击**再试一次**：时间会倒回去，你的修改则会保留。
     events:
       - visitors: { service: site, rate: 450 }

@@ -90,6 +90,7 @@ tasks:
       - objects: { kind: deployment, name: site, where: { spec.template.metadata.labels.env: prod } }
       - *labelled
       - objects: { kind: pods, selector: 'app=site,!env', count: 0 }
+      - traffic: { service: site, page: { matches: '.' } }
     hints:
       - when: { objects: { kind: deployment, name: site, where: { metadata.labels.env: prod, spec.template.metadata.labels.env: { exists: false } } } }
         text:

@@ -54,12 +54,13 @@ tasks:
     clues:
       objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { quantity: 400m } } }
     goal:
-      objects:
-        kind: pods
-        selector: app=site
-        where: { 'spec.containers[0].resources.requests.cpu': { quantity: 400m }, 'status.conditions[type=Ready].status': 'True' }
-        count: 2
-        every: true
+      - objects:
+          kind: pods
+          selector: app=site
+          where: { 'spec.containers[0].resources.requests.cpu': { quantity: 400m }, 'status.conditions[type=Ready].status': 'True' }
+          count: 2
+          every: true
+      - &served { traffic: { service: site, page: { matches: '.' } } }
     hints:
       - text:
           en: '`resources` must begin exactly below the `i` of `image`. Without the `m`, 400 means 400 CPUs.'
@@ -153,6 +154,7 @@ tasks:
       - objects: { kind: deployment, name: backup, where: { status.readyReplicas: 1 } }
       - objects: { kind: deployment, name: search, where: { status.readyReplicas: 1 } }
       - objects: { kind: deployment, name: report, where: { status.readyReplicas: 1 } }
+      - *served
     hints:
       - text:
           en: '`backup` needs `700m` on one node. How much may each of your pods reserve, then?'
