@@ -18,6 +18,8 @@ export interface ClusterQuery {
   /** The layers that are switched on. The answer has settings, permissions and policies for those, and while the action is about them. */
   readonly layers?: readonly ClusterLayer[] | undefined;
   readonly revealsSecrets?: boolean | undefined;
+  /** The answer has neither the route of the last request nor the cause of the last change. */
+  readonly omitsRoutes?: boolean | undefined;
 }
 
 /** A top-level workload. */
@@ -218,6 +220,8 @@ export interface ClusterPodDetails {
   readonly ownFiles?: readonly string[];
   /** Set in a cluster with few pods. */
   readonly levels?: PodLevels;
+  /** The visits that it gets each second, and those that it is assumed to be able to serve. */
+  readonly visitLoad?: { readonly rate: number; readonly capacity: number };
   readonly qosClass?: 'Guaranteed' | 'Burstable' | 'BestEffort';
   /** Set if NetworkPolicies select it. `isOpen`: one of them allows some connections. */
   readonly isolation?: { readonly policies: readonly string[]; readonly isOpen: boolean };

@@ -26,6 +26,8 @@ interface ViewState {
   readonly clusterLayers: LayerChoices;
   /** The layers that the latest command has touched. A choice comes before them. */
   readonly impliedLayers: readonly ClusterLayer[];
+  /** The Cluster picture leaves out the route of the last request, and the cause of the last change. */
+  readonly hidesRoutes?: boolean | undefined;
   /** The kind of component that a tour is pointing at. */
   readonly spotlight?: string | undefined;
 }
@@ -76,6 +78,12 @@ export function showHostProcesses(hostProcesses: boolean | undefined): void {
 /** Replaces the choice of the Cluster picture's layers. Those that it does not name come and go by themselves. */
 export function chooseClusterLayers(clusterLayers: LayerChoices): void {
   useViews.setState({ clusterLayers });
+}
+
+/** Returns a function that shows the routes again. */
+export function hideRoutes(): () => void {
+  useViews.setState({ hidesRoutes: true });
+  return () => useViews.setState({ hidesRoutes: undefined });
 }
 
 export function implyClusterLayers(impliedLayers: readonly ClusterLayer[]): void {

@@ -309,3 +309,28 @@ test('a pod that was evicted from a dead node still holds its disk, and its succ
   expect(wires.find(({ id }) => id.endsWith(first!.key))?.type).toBe('live');
   expect(wires.filter(({ id }) => !id.endsWith(first!.key)).every(({ type }) => type === 'possible')).toBe(true);
 });
+
+test('a pod has its visits and the most that it can serve, only once that is assumed', () => {
+  const cluster = clusterWithWeb(2, 2);
+  const loads = () => cluster.answer.pods.map(({ visitLoad }) => visitLoad);
+  cluster.input({ type: 'visitors', kind: 'Service', namespace: 'default', name: 'web', rate: 150 });
+  cluster.play(10);
+  expect(loads()).toEqual([undefined, undefined]);
+
+  cluster.input({ type: 'assume', programs: { '*': { startSeconds: 0, visitsPerSecond: 100 } }, endpointDelayMs: 0 });
+  cluster.play(10);
+  expect(loads()).toEqual(Array.from({ length: 2 }, () => ({ rate: 75, capacity: 100 })));
+
+  cluster.type('kubectl scale deployment web --replicas=1', 40);
+  expect(loads()).toEqual([{ rate: 150, capacity: 100 }]);
+});
+
+test('the routes of the last request and of the last change can be left out', () => {
+  const cluster = clusterWithWeb(2, 2, 'LoadBalancer');
+  cluster.type('kubectl scale deployment web --replicas=3', 10);
+  const plain = () => cluster.query({ type: 'cluster', showSystem: false, omitsRoutes: true });
+  expect([cluster.answer.cause, plain().cause]).toEqual([expect.anything(), undefined]);
+
+  cluster.visit('http://203.0.113.2/');
+  expect([cluster.answer.request, plain().request]).toEqual([expect.anything(), undefined]);
+});

@@ -68,7 +68,12 @@ export default {
     nominated: 'waits for pods of lower priority to leave {{node}}',
     rejected: 'waits for {{needs}}',
   },
-  resource: { cpu: '{{amount}} free CPU', memory: '{{amount}} of free memory', pods: 'a free pod slot', other: 'free {{resource}}' },
+  resource: {
+    cpu: '{{amount}} unreserved CPU',
+    memory: '{{amount}} of unreserved memory',
+    pods: 'a free pod slot',
+    other: 'free {{resource}}',
+  },
   need: {
     NodeUnschedulable: 'an uncordoned node',
     TaintToleration: 'a taint to go',

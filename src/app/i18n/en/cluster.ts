@@ -102,6 +102,7 @@ export default {
     ownFiles: 'in its container: {{files}}',
     ownFilesHeading: 'its own files',
     load: 'CPU {{percent}}%',
+    visitLoad: '{{rate}}/s, max {{capacity}}',
     lostFile: '{{file}} is lost',
     starting: 'starting',
     notReady: 'not ready',

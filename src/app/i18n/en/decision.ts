@@ -86,7 +86,7 @@ export default {
   magnified: '{{capacity}}, magnified',
   memory: '{{amount}} memory',
   holds: 'holds {{amount}}',
-  full: 'full',
+  full: 'max',
   pending: 'Pending: no node fits',
   matching: 'matching pods',
   shortMatching: 'counts',

@@ -68,7 +68,7 @@ export default {
     nominated: '等待低优先级的 Pod 离开 {{node}}',
     rejected: '等待：{{needs}}',
   },
-  resource: { cpu: '{{amount}} 个空闲 CPU', memory: '{{amount}} 空闲内存', pods: '空闲的 Pod 名额', other: '空闲的 {{resource}}' },
+  resource: { cpu: '{{amount}} 个未预留的 CPU', memory: '{{amount}} 未预留的内存', pods: '空闲的 Pod 名额', other: '空闲的 {{resource}}' },
   need: {
     NodeUnschedulable: '可调度的节点',
     TaintToleration: '污点被移除',

@@ -100,6 +100,7 @@ export default {
     ownFiles: '容器内：{{files}}',
     ownFilesHeading: '容器内文件',
     load: 'CPU {{percent}}%',
+    visitLoad: '每秒 {{rate}}，上限 {{capacity}}',
     lostFile: '{{file}} 丢失',
     starting: '启动中',
     notReady: '未就绪',

@@ -86,7 +86,7 @@ export default {
   magnified: '{{capacity}}，已放大',
   memory: '{{amount}} 内存',
   holds: '容量 {{amount}}',
-  full: '满',
+  full: '上限',
   pending: 'Pending：没有合适的节点',
   matching: '匹配的 Pod',
   shortMatching: '计数',

@@ -181,7 +181,7 @@ test('a pod of higher priority overtakes one that has waited longer', () => {
 
   cluster.run(['scale', 'deployment', 'mill', '--replicas=2'], 45);
   expect(timelineOf(cluster)).toEqual(['removed', 'placed*', 'pending*']);
-  expect(captions(cluster)).toMatch(/kiosk.* has the higher priority.*till.* waited too[^]*till.* still waits for 3 free CPU/);
+  expect(captions(cluster)).toMatch(/kiosk.* has the higher priority.*till.* waited too[^]*till.* still waits for 3 unreserved CPU/);
 });
 
 test('the timeline of a drain begins with its cordon, and ends at the pod that stays Pending', () => {
@@ -256,7 +256,7 @@ test.each([
   ['taint node node-1 node-2 team=a:NoSchedule', /leaves out 2 nodes, whose taint team/],
   ['taint node --all team=a:NoSchedule', /leaves out 3 nodes/],
   ['cordon node-1', /pods of a DaemonSet tolerate that/],
-  ['set resources deployment web --requests=cpu=4', /waits for 1 free CPU\.$/],
+  ['set resources deployment web --requests=cpu=4', /waits for 1 unreserved CPU\.$/],
 ])('the nodes of a DaemonSet are explained after %s', (command, sentence) => {
   const cluster = play([deployment('web', command.includes('web') ? 1 : 0, '100m')], command);
   cluster.apply([daemons('1')], 30);

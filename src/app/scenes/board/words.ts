@@ -26,7 +26,7 @@ function resourceText(resource: string, { cpuMilli, memoryBytes }: WaitingPod, t
 /** These rule out nodes that were never meant for the pod, so the reasons of the remaining nodes are named first. */
 const FIRST_FILTERS: ReadonlySet<string> = new Set(['NodeAffinity', 'TaintToleration', 'NodeUnschedulable']);
 
-/** Says what a pod in the queue waits for, as in "waits for 3 free CPU or an uncordoned node". */
+/** Says what a pod in the queue waits for, as in "waits for 3 unreserved CPU or an uncordoned node". */
 export function waitText(pod: WaitingPod, t: BoardText): string {
   const { wait = { type: 'untried' } } = pod;
   if (wait.type === 'nominated') return t('wait.nominated', { node: shortNodeName(wait.node) });

@@ -118,6 +118,14 @@ function loadText({ workload, details, look }: PodTile, { workloads, layers }: C
   return isShown ? t('pod.load', { percent: Math.round((100 * used) / request) }) : undefined;
 }
 
+function visitLoadTexts({ details, look }: PodTile, t: ClusterText): readonly Text[] {
+  if (!details?.visitLoad || look !== 'ready') return [];
+
+  const { rate, capacity } = details.visitLoad;
+  const forms = [t('pod.visitLoad', { rate, capacity }), `${rate}/${capacity}`];
+  return textOf('share', forms, rate > capacity ? { tone: 'bad' } : {});
+}
+
 const nameText = (name: string, scene: ClusterScene): readonly Text[] =>
   textOf('name', name, { neighbours: neighboursIn(scene).workloads });
 
@@ -167,6 +175,7 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
     ...textOf('wait', wait),
     ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
     ...textOf('share', loadText(tile, scene, t)),
+    ...visitLoadTexts(tile, t),
     ...copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key), scene.backRowPx !== undefined),
     ...textsOf('fact', layerFacts(tile, scene, t)),
     ...containerTexts(tile, t),

@@ -67,9 +67,10 @@ function ordinalPlaces({ name }: ClusterWorkload, wanted: number, pods: readonly
  */
 function revisionGroups(workload: ClusterWorkload, wanted: number, pods: readonly PodTile[], model: Model, hasIdle: boolean): PlaceGroup[] {
   const { kind, name, namespace } = workload;
-  const revisions = [...model.objects.values()].filter(
-    (each) => each.revision !== undefined && each.namespace === namespace && each.owner === `${kind}/${name}`,
-  );
+  const revisions = [...model.objects.values()]
+    .filter((each) => each.revision !== undefined && each.namespace === namespace && each.owner === `${kind}/${name}`)
+    // After a jump in time, the objects come in the order of their names.
+    .toSorted((a, b) => (a.createRevision ?? 0) - (b.createRevision ?? 0));
 
   const groups = revisions.map(({ name: revisionName }): PlaceGroup => {
     const { isOlder = false, index: version = 0 } = revisionsOf(model.objects).get(`${namespace}/${revisionName}`) ?? {};

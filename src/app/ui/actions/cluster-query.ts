@@ -12,7 +12,7 @@ import { useViewRules } from './useViewRules.ts';
 const ASKED_LAYERS = ['settings', 'access', 'policies', 'processes', 'process-ids'] as const;
 
 export function currentClusterQuery(): ClusterQuery {
-  const { showSystem, clusterLayers, impliedLayers } = useViews.getState();
+  const { showSystem, clusterLayers, impliedLayers, hidesRoutes } = useViews.getState();
   const rules = useViewRules.getState();
 
   const layers = ASKED_LAYERS.filter((layer) => clusterLayers[layer] ?? impliedLayers.includes(layer));
@@ -22,6 +22,7 @@ export function currentClusterQuery(): ClusterQuery {
     since: actionStartOf(rules, useWorld.getState().model),
     layers,
     revealsSecrets: rules.revealsSecrets,
+    omitsRoutes: hidesRoutes,
   };
 }
 

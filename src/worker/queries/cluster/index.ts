@@ -38,7 +38,7 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
   const pods = listPods(sources, effects);
   const unknownNodes = sources.isDetailed ? listUnknownNodes(sources, effects, historyOf(session)) : [];
   const services = listServices(sources, routing.folded);
-  const request = asItHappened(session, lastRequest(routes, effects.from?.atUs));
+  const request = query.omitsRoutes ? undefined : asItHappened(session, lastRequest(routes, effects.from?.atUs));
   const traffic = listTraffic({ routes, services, request, scopeOf: () => Scope.of(session, told, { since }) });
   // The requests of a browser that keeps reloading are visits, and none of them is told leg by leg.
   const isReload = request?.client === 'browser' && traffic.some(({ source, rate }) => source === 'browser' && rate > 0);
@@ -61,7 +61,9 @@ export function clusterAnswer(session: Session, picture: Picture, query: Cluster
     usesZones: sources.pods.some(namesZones) || disks.some(({ zone, users }) => zone !== undefined && users.length > 0),
     usesNodeLabels: sources.pods.some(namesNodeLabels),
     hasChangedLabels: effects.from !== undefined && hasChangedLabels(sources, effects.from.position),
-    cause: readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods, unknownNodes }),
+    cause: query.omitsRoutes
+      ? undefined
+      : readCause(session, query, told, sources, { workloads, pods, hiddenPods: routing.hiddenPods, unknownNodes }),
     request: isReload ? undefined : request,
     traffic,
   };

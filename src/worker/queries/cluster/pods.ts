@@ -23,6 +23,7 @@ import { podEvents } from './effects.ts';
 import { podLevels } from './levels.ts';
 import type { Sources } from './sources.ts';
 import { hasRules, policyKeyOf } from './topics.ts';
+import { visitLoadOf } from './visit-load.ts';
 
 /** Whether a taint, a cordon or a label stops the scheduler before it looks at a node's room. */
 function isRuledOutBeforeResources(pod: Pod, node: Node): boolean {
@@ -120,6 +121,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
     const emptyDirFiles = emptyDirFilesOf(sources, pod);
     const ownFiles = ownFilesOf(sources, pod);
     const levels = levelsOf(pod);
+    const visitLoad = visitLoadOf(sources, pod);
     return {
       key: keyOf(pod),
       labels,
@@ -131,6 +133,7 @@ export function listPods(sources: Sources, effects: ActionEffects): readonly Clu
       ...(emptyDirFiles.length > 0 && { emptyDirFiles }),
       ...(ownFiles.length > 0 && { ownFiles }),
       ...(levels && { levels }),
+      ...(visitLoad && { visitLoad }),
       qosClass: pod.status?.qosClass as ClusterPodDetails['qosClass'],
       ...(failingProbe && { failingProbe }),
       ...(policies.length > 0 && { isolation: { policies, isOpen: policies.some((key) => withRules.has(key)) } }),

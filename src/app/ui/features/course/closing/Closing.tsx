@@ -6,9 +6,11 @@ import type { Lesson } from '#app/lessons/lesson.ts';
 import { finishedSiteOf } from '#app/lessons/site/finished.ts';
 import { DEFAULT_CHOICES } from '#app/lessons/site/site.ts';
 import { currentSite, storedSite } from '#app/lessons/site/store.ts';
+import { hideRoutes } from '#app/state/views.ts';
 import { openLessonMenu } from '#app/ui/actions/course-menu.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { showTaskTools } from '#app/ui/actions/layout.ts';
+import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { restartLesson } from '#app/ui/actions/start-lesson.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
 import { Icon } from '#app/ui/kit/Icon.tsx';
@@ -31,6 +33,10 @@ export function Closing({ lesson }: { readonly lesson: Lesson }): React.JSX.Elem
 
   // The browser still has the page that the student opened in the last task.
   useEffect(() => showTaskTools(['browser']), []);
+  useEffect(() => {
+    showLessonView({ name: 'cluster', layers: ['settings'], without: ['lanes', 'control-plane', 'names', 'versions'] });
+    return hideRoutes();
+  }, []);
   useEffect(() => {
     keepSite(lesson, site, name).then(setClusterId, reportFailure);
   }, [lesson, site, name]);
