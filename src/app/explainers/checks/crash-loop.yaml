@@ -26,8 +26,8 @@ cases:
     reasons:
       - text: { en: The fault belongs to that one pod, zh-CN: 出故障的只是那一个 Pod 自己 }
         because:
-          en: It only names the wait between restarts. The fault is whatever ends the program.
-          zh-CN: 它只是两次重启之间那段等待的名字，让程序退出的原因才是故障。
+          en: The fault is the missing password, and any pod of this Deployment lacks it.
+          zh-CN: 故障在于缺少密码，而这个 Deployment 的每个 Pod 都缺。
       - text: { en: Kubernetes stops after several crashes, zh-CN: 崩溃若干次后，Kubernetes 就不再尝试 }
         because:
           en: It waits longer each time, but never gives up.
@@ -70,8 +70,8 @@ cases:
     setup:
       - apply: shop.yaml
     situation:
-      en: The pod `shop` keeps crashing, and shows Error or CrashLoopBackOff. Its log says that it cannot reach the Service `stock`, which does not exist yet.
-      zh-CN: Pod `shop` 不断崩溃，状态显示为 Error 或 CrashLoopBackOff。日志说它连不上 Service `stock`，而这个 Service 还不存在。
+      en: The pod `shop` keeps crashing, because it needs the Service `stock`, which does not exist yet.
+      zh-CN: Pod `shop` 不断崩溃，因为它要访问 Service `stock`，而这个 Service 还不存在。
     prediction:
       ask:
         en: You start `stock` with its Service, and leave `shop` alone. What do you find some minutes later?

@@ -67,7 +67,7 @@ cases:
           en: The update goes as far as that allows, and then stays stuck.
           zh-CN: 更新会走到这个限度，然后卡在那里。
     do:
-      - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:1.0
+      - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:2.0
     view: { name: cluster, layers: [versions], without: [lanes] }
     subject: [deployments.apps/default/shop]
     goal:
@@ -144,7 +144,7 @@ cases:
           en: It waits for new pods to be ready. A readiness probe would have stopped this one.
           zh-CN: 更新会等新 Pod 就绪。如果有就绪探针，这次更新就会停住。
     do:
-      - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:1.0
+      - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:2.0
     view: { name: cluster, layers: [versions], without: [lanes] }
     subject: [services/default/shop, newPods]
     goal:

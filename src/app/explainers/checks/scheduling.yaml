@@ -60,7 +60,7 @@ cases:
     do:
       - apply: idle.yaml
         replace: [{ from: 'name: bee', to: 'name: cat' }, { from: 6Gi, to: 3Gi }]
-    view: { name: cluster, layers: [requests], without: [lanes] }
+    view: { name: cluster, layers: [requests, memory-use], without: [lanes] }
     subject: [pods/default/cat]
     goal:
       - objects: { kind: pods, count: 2, where: { status.phase: Running } }

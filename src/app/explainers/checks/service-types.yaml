@@ -4,6 +4,7 @@ cases:
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=2
       - run: kubectl expose deployment shop --port=80
       - run: kubectl run client --image=busybox:1.36 -- sleep infinity
+      - run: kubectl exec client -- wget -T 3 -qO- http://shop
     situation:
       en: The pod `client` uses `http://shop`, a ClusterIP Service.
       zh-CN: Pod `client` 通过 `http://shop` 访问一个 ClusterIP 类型的 Service。
@@ -102,7 +103,7 @@ cases:
           zh-CN: 没有谁会接管那个地址，顾客得改用节点自己的地址。
     do:
       - run: kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'
-      - visit: http://172.18.0.2:30080/
+      - visit: http://172.18.0.3:30080/
     view: { name: cluster, layers: [addresses], without: [lanes] }
     subject: [nodePort]
     goal:

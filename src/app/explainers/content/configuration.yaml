@@ -78,8 +78,8 @@ thumbnail: 3
 stops:
   - name: { en: As a variable, zh-CN: 作为环境变量 }
     text:
-      en: Your price, 10, is built into the image. Settings are better kept in a **ConfigMap**, or a **Secret**. We fill the site’s environment variable `PRICE` from [this one](configmaps/default/site).
-      zh-CN: 价格 10 写死在镜像里。配置最好单独放进 **ConfigMap** 或 **Secret**。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。
+      en: Settings, such as your price, belong outside the image, in a **ConfigMap** or a **Secret**. We fill the site’s environment variable `PRICE` from [this one](configmaps/default/site).
+      zh-CN: 价格这类配置不该写死在镜像里，最好单独放进 **ConfigMap** 或 **Secret**。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。
     keywords: [env, configMapKeyRef, 环境变量]
     do:
       - apply: site.yaml

@@ -139,7 +139,7 @@ stops:
         goal:
           ran: { command: logs, output: { contains: waiting to start } }
 
-  - name: { en: The program keeps exiting, zh-CN: 程序一启动就退出 }
+  - name: { en: The right tag, zh-CN: 改正镜像标签 }
     text:
       en: We correct the tag, and [the container](#sandbox-container) can start.
       zh-CN: 改正镜像标签之后，[容器](#sandbox-container)能启动了。
@@ -179,8 +179,8 @@ stops:
 
   - name: { en: End the loop, zh-CN: 结束循环 }
     text:
-      en: The kubelet never gives up. Is waiting enough for [your visitors](#visitor-window)?
-      zh-CN: kubelet 永远不会放弃。那么光是等下去，[访客](#visitor-window)能等到网页吗？
+      en: The kubelet never gives up. What brings [your page](#visitor-window) back?
+      zh-CN: kubelet 永远不会放弃。那么，怎样才能让[你的网页](#visitor-window)回来？
     aside:
       en: Waiting helps only if the cause passes by itself, such as another server that is still starting.
       zh-CN: 只有原因会自行消失时，等待才有用，比如依赖的服务还没启动完。
@@ -189,7 +189,6 @@ stops:
       - run: kubectl create configmap site --from-literal=PRICE=20
       - run: kubectl delete pod site
       - apply: site.yaml
-    since: 3
     play: [start]
     view: { name: cluster, layers: [inside, settings], without: [lanes], nodeDetails: [] }
     cause: none

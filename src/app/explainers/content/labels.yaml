@@ -37,7 +37,7 @@ files:
             image: hashicorp/http-echo:1.0
             env:
               - name: ECHO_TEXT
-                value: TEST TEST TEST
+                value: TEST
       ---
       apiVersion: v1
       kind: Pod
@@ -195,8 +195,8 @@ stops:
     do:
       - apply: replicaset.yaml
     play: [adoptAndCreate]
-    view: *cluster
-    subject: [newPods]
+    view: *labels
+    subject: [replicasets.apps/default/site, newPods]
     lines: |
       replicas: 3
       selector:
@@ -235,7 +235,7 @@ stops:
     goal:
       - *threeOwned
       - objects: { kind: pod, name: draft, where: { status.phase: Running, metadata.ownerReferences: { exists: false } } }
-      - traffic: { service: site, page: { lacks: TEST TEST } }
+      - traffic: { service: site, page: { lacks: TEST } }
     results:
       - goal: &noneMade
           objects: { kind: pods, where: { metadata.generateName: site- }, count: 0 }

@@ -90,8 +90,8 @@ stops:
       en: Visitors arrive
       zh-CN: 访客到来
     text:
-      en: Your site has a new version, but visitors keep coming. A **rolling update** replaces [its pods](pods/default/site-*) a few at a time.
-      zh-CN: 你的网站有了新版本，可访客一刻也不停。**滚动更新**的办法是每次只替换少量 [Pod](pods/default/site-*)。
+      en: Send visitors to [your pods](pods/default/site-*). Next, a **rolling update** will replace these pods, a few at a time.
+      zh-CN: 先让访客来访问[你的 Pod](pods/default/site-*)。接下来，**滚动更新**会把这些 Pod 分批换掉。
     note:
       en: A Deployment keeps three pods of version 1 running behind a Service, which uses every ready pod, whatever its version. We want to replace all three while visitors keep coming.
       zh-CN: Deployment 维持着三个 v1 的 Pod。它们在同一个 Service 后面，只要就绪就能收到流量，不区分版本。我们要在访客不断访问的同时，把这三个都换掉。
@@ -151,8 +151,8 @@ stops:
     view: *cluster
     subject: [ newPods ]
     says:
-      en: A fourth pod starts, while all three old pods serve.
-      zh-CN: 先启动第四个 Pod，三个旧 Pod 照常服务。
+      en: 'A fourth pod starts: one is extra, and none missing.'
+      zh-CN: 先启动第四个 Pod：多出一个，一个不缺。
     goal:
       - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v1', metadata.deletionTimestamp: { exists: false } } }
       - objects: { kind: pods, count: 1, where: { 'spec.containers[0].image': 'student/site:v2', spec.nodeName: { exists: true } } }

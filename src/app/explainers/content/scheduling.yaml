@@ -118,8 +118,8 @@ stops:
       zh-CN: site 运行在 node-3 上。过滤对每个节点只回答“行”或“不行”。node-3 因 CPU 不足被排除，剩下两个。调度器累加的是资源请求，并不测量 Pod 的实际用量。
     poll:
       question:
-        en: site reserves 3 of 4 CPUs, but idles. Can medium (2) join it?
-        zh-CN: site 预留了 4 个 CPU 中的 3 个，却很空闲。那里放得下要 2 个的 medium 吗？
+        en: Suppose site leaves its 3 CPUs idle. Can medium (2) join it?
+        zh-CN: 假设 site 预留的 3 个 CPU 都闲着。那里放得下要 2 个的 medium 吗？
       options:
         - { en: 'Yes, the CPUs are unused', zh-CN: 放得下，CPU 都闲着 }
         - { en: 'Yes, with just 1 CPU', zh-CN: 放得下，但只分到 1 个 CPU }
@@ -225,8 +225,8 @@ stops:
       zh-CN: 清单本身合法，所以 API 服务器接受了它，直到调度时才会发现问题。Pod 并没有丢：它保持 Pending，等待集群发生变化，用 kubectl describe pod 可以看到原因。
     poll:
       question:
-        en: 3 + 1 + 2 CPUs are free. huge requests 4. What happens?
-        zh-CN: 三个节点还剩 3 + 1 + 2 个 CPU，huge 请求 4 个。它会怎样？
+        en: The nodes have 6 CPUs left in all. huge requests 4. What happens?
+        zh-CN: 三个节点总共还剩 6 个 CPU，huge 请求 4 个。它会怎样？
       options:
         - { en: It runs across several nodes, zh-CN: 跨几个节点运行 }
         - { en: It waits for room, zh-CN: 一直等着空位 }

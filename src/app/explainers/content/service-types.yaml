@@ -126,7 +126,7 @@ stops:
       zh-CN: 节点端口的默认范围是 30000 到 32767。
     keywords: [NodePort, 30000-32767, 节点端口, provided port is not in the valid range]
     poll:
-      question: { en: 'Your pods are on node-2. What does node-1 do with a visit?', zh-CN: 你的 Pod 都在 node-2 上。访问到了 node-1，它会怎么做？ }
+      question: { en: 'We switch to NodePort. What will node-1 do with a visit?', zh-CN: 把类型改成 NodePort 之后，访问到了 node-1，它会怎么做？ }
       options:
         - { en: It passes it on, zh-CN: 把访问转发出去 }
         - { en: It refuses it, zh-CN: 拒绝这次访问 }
@@ -152,8 +152,8 @@ stops:
 
   - name: { en: LoadBalancer, zh-CN: LoadBalancer }
     text:
-      en: But nodes fail. The type **LoadBalancer** asks the cloud for a **load balancer**, with [an address of its own](#cluster-balancer). Which address works without node-1?
-      zh-CN: 可是节点会出故障。**LoadBalancer** 类型会向云平台申请一个**负载均衡器**，它有[自己的地址](#cluster-balancer)。没有了 node-1，哪个地址还能用？
+      en: But nodes fail. We switch to **LoadBalancer**, which asks the cloud for a **load balancer** with [its own address](#cluster-balancer). Afterwards, try it without node-1.
+      zh-CN: 可是节点会出故障。我们把类型改成 **LoadBalancer**，向云平台申请一个**负载均衡器**，它会有[自己的地址](#cluster-balancer)。之后再给 node-1 断电试试。
     aside:
       en: Kubernetes has no load balancer of its own. Without a cloud, or an add-on such as MetalLB, the Service’s EXTERNAL-IP stays `<pending>`.
       zh-CN: Kubernetes 自己并不带负载均衡器。如果既没有云平台，也没有 MetalLB 之类的插件，Service 的 EXTERNAL-IP 会一直显示 `<pending>`。

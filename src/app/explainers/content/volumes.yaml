@@ -159,7 +159,7 @@ setup:
   - run: kubectl apply -f cloud-disk.yaml -f site.yaml
   - visitors: { service: site, rate: 5 }
   - &review
-    run: kubectl exec deployment/site -- sh -c 'echo "<p>Ann ★★★★★" >> index.html'
+    run: kubectl exec deployment/site -- sh -c 'echo "<p>Ann ★★★★★" > review; cat review >> index.html'
 
 thumbnail: 4
 stops:
@@ -180,8 +180,8 @@ stops:
           emptyDir: {}
     play: [teardown, volume, start]
     says:
-      en: The review is gone. The emptyDir went with its pod.
-      zh-CN: 评价不见了：emptyDir 随 Pod 一起删除了。
+      en: The review is gone. A new pod gets a new emptyDir.
+      zh-CN: 评价不见了：新 Pod 得到的是一个新的 emptyDir。
     goal:
       traffic: { service: site, page: { lacks: Ann ★★★★★ } }
     choices:
