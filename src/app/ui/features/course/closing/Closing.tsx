@@ -34,7 +34,7 @@ export function Closing({ lesson }: { readonly lesson: Lesson }): React.JSX.Elem
   // The browser still has the page that the student opened in the last task.
   useEffect(() => showTaskTools(['browser']), []);
   useEffect(() => {
-    showLessonView({ name: 'cluster', layers: ['settings'], without: ['lanes', 'control-plane', 'names', 'versions'] });
+    showLessonView({ name: 'cluster', layers: ['settings'], without: ['lanes', 'names', 'versions'] });
     return hideRoutes();
   }, []);
   useEffect(() => {
