@@ -16,6 +16,7 @@ import { type DecisionFrame, decisionSteps, frameOf, preemptionStory } from '#ap
 import { openInNodeView } from '#app/ui/actions/open-node.ts';
 import { skipToResult } from '#app/ui/actions/skip-to-result.ts';
 import { Canvas, type Room } from '#app/ui/diagram/Canvas.tsx';
+import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { isTyping } from '#app/ui/kit/shortcuts.ts';
 import { useAttempt } from '../data.ts';
 import { Deferred } from '../Deferred.tsx';
@@ -39,6 +40,9 @@ const Panel = lazyComponent(async () => (await import('../edit/Panel.tsx')).Pane
 
 /** Takes the focus for the arrow keys, unless the picture is playing or the user is typing elsewhere. */
 function focusOnMount(element: HTMLElement | null): void {
+  // A focused picture would keep a remote's arrows from the presentation.
+  if (usePreferences.getState().presenter) return;
+
   const view = element?.parentElement?.parentElement;
   const isBusy = isTyping(document.activeElement) && !view?.contains(document.activeElement);
   if (!isBusy && !useSequencePlayer.getState().playing) element?.focus({ preventScroll: true });
