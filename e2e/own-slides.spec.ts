@@ -85,6 +85,7 @@ test('a Marp file with pictures is given between two demos, from its link and wi
 
   await pressUntil(page, 'ArrowRight', showsSlide(page, 'The image has another name'));
   await expect(page.getByTestId('terminal-log')).toContainText('pod/quay created');
+  await expect(page.getByTestId('terminal-entry')).toHaveCSS('font-size', '24px');
   await page.keyboard.press('ArrowRight');
   await expect(slideOf(page).getByText('A policy drops the request')).toBeInViewport({ ratio: 1 });
 

@@ -28,6 +28,9 @@ const OutputDialog = lazyComponent(async () => (await import('./OutputDialog.tsx
 /** The terminal of a presentation has room for about this many lines. */
 const SHORT_OUTPUT_LINES = 6;
 
+/** A presentation draws a sheet's command and its output in large letters if together they are at most this size. */
+const LARGE_TYPE_MAX = { lines: 4, letters: 80 };
+
 /** Limits the displayed lines to keep the page fast. Pipes and files still get the full output. */
 const LINES_MAX = 10_000;
 
@@ -224,6 +227,12 @@ function WholeOutput({ entry: { typed, said } }: { readonly entry: Entry }): Rea
   );
 }
 
+function fitsLargeType({ typed, said }: Entry): boolean {
+  const output = said.map(({ stdout, stderr }) => stdout + stderr).join('');
+  const lines = `$ ${typed}\n${output}`.trimEnd().split('\n', LARGE_TYPE_MAX.lines + 1);
+  return lines.length <= LARGE_TYPE_MAX.lines && lines.every(({ length }) => length <= LARGE_TYPE_MAX.letters);
+}
+
 /** One command line and its output. */
 export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entry }): React.JSX.Element {
   const { t } = useTranslation('terminal');
@@ -239,6 +248,7 @@ export const LogEntry = memo(function LogEntry({ entry }: { readonly entry: Entr
       className={cx(styles['entry'], undone && styles['gone'])}
       data-state={state}
       data-wraps={wraps || undefined}
+      data-short={(isOfSheet && fitsLargeType(entry)) || undefined}
       data-testid="terminal-entry"
     >
       <p className={styles['typed']} data-one-line={!typed.includes('\n') || undefined}>

@@ -3,6 +3,7 @@
 import '../../actions/terminal/texts.ts';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useHasSheet } from '#app/state/sheet.ts';
 import { IconButton } from '../../kit/Button.tsx';
 import { showTerminal, type TerminalPlace, toggleTool, widenEditor } from '../../actions/layout.ts';
 import { inspectObject } from '../../actions/inspect.ts';
@@ -89,6 +90,8 @@ export function TerminalPanel({ place }: { readonly place?: TerminalPlace | unde
   const { t } = useTranslation('terminal');
   const entries = useLog((state) => state.entries);
   const scroller = useScroller();
+  // A presented sheet brings its own commands.
+  const isBelowSheet = useHasSheet() && place === 'wide';
   return (
     <div className={styles['panel']} data-testid="terminal" data-place={place}>
       {place === 'wide' && (
@@ -119,7 +122,7 @@ export function TerminalPanel({ place }: { readonly place?: TerminalPlace | unde
       )}
       <div ref={scroller} className={styles['scroller']}>
         <DownloadConsent />
-        {entries.length === 0 && <Examples />}
+        {entries.length === 0 && !isBelowSheet && <Examples />}
         <div role="log" aria-live="polite" aria-label={t('output')} className={styles['log']} data-testid="terminal-log">
           {entries.map((entry) => (
             <LogEntry key={entry.id} entry={entry} />
