@@ -108,7 +108,7 @@ export interface ChapterScene {
   readonly section?: string | undefined;
   /** The layers of the Cluster view that are switched on. Unknown names are ignored. */
   readonly layers?: readonly string[] | undefined;
-  /** The layers that stay off although they would come by themselves, and perhaps `lanes`. */
+  /** The layers that stay off although they would come by themselves, and perhaps `lanes`, `visitors` or `services`. */
   readonly without?: readonly string[] | undefined;
   /** The index of the input with which the lanes and the ghosts begin; by default that of the last action. */
   readonly fromInput?: number | undefined;

@@ -11,7 +11,21 @@ import { nameParts } from './tiles.ts';
 export type Layers = ReadonlySet<ClusterLayer>;
 
 /** The layers that a user, a lesson or a demo has switched on or off. The others come and go by themselves. */
-export type LayerChoices = Readonly<Partial<Record<ClusterLayer, boolean>>>;
+export type LayerChoices = Readonly<Partial<Record<ClusterLayer, boolean> & Record<Entrance, false>>>;
+
+/** The parts in front of the nodes. They are no layers, but a slide that is about something else can leave them out. */
+const ENTRANCES = ['visitors', 'services'] as const;
+type Entrance = (typeof ENTRANCES)[number];
+
+/** @param without the names that a chapter switches off */
+export function entranceChoices(without: readonly string[] = []): LayerChoices {
+  return Object.fromEntries(ENTRANCES.filter((name) => without.includes(name)).map((name) => [name, false]));
+}
+
+export function withChosenEntrances(answer: ClusterAnswer, { visitors, services }: LayerChoices): ClusterAnswer {
+  if (services === false) return { ...answer, traffic: [], services: [], routers: [] };
+  return visitors === false ? { ...answer, traffic: [] } : answer;
+}
 
 /** The failures that are explained by an address or a port. */
 const ADDRESS_FAILURES: ReadonlySet<string> = new Set(['portClosed', 'noServicePort', 'podGone', 'noRoute', 'internal', 'noPing']);

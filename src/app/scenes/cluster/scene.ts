@@ -9,7 +9,15 @@ import { type ControlPlane, controlPlaneOf } from './control-plane.ts';
 import { copyGroupsIn } from './copy-values.ts';
 import { type Door, type Outsider, asksDns, doorsOf, outsidersOf } from './entrances.ts';
 import type { Footprint } from './footprint.ts';
-import { type LayerChoices, type Layers, decidingLayers, hasSeveralVersions, podWithLastingFiles, withChoices } from './layers.ts';
+import {
+  type LayerChoices,
+  type Layers,
+  decidingLayers,
+  hasSeveralVersions,
+  podWithLastingFiles,
+  withChoices,
+  withChosenEntrances,
+} from './layers.ts';
 import { type Machine, groupMachines, listMachines } from './machines.ts';
 import { type Shelf, proxyNamespacesOf, shelfOf } from './shelf.ts';
 import { type SlotMemory, assignSlots } from './slots.ts';
@@ -282,8 +290,9 @@ function inZones(machines: readonly Machine[], { choices }: SceneOptions): reado
   return choices.zones === true ? machines.toSorted((a, b) => a.zone.localeCompare(b.zone)) : machines;
 }
 
-export function clusterScene(model: Model, answer: ClusterAnswer, options: SceneOptions): ClusterScene {
+export function clusterScene(model: Model, whole: ClusterAnswer, options: SceneOptions): ClusterScene {
   const { choices, showsCauses, selected, kept, mayBePost, backRowPx } = options;
+  const answer = withChosenEntrances(whole, choices);
   const pods = drawnPods(model, answer, options);
   const layers = withChoices(decidingLayers(model, answer, pods, showsCauses), choices);
   const shelf = shelfOf(answer, layers);

@@ -50,6 +50,8 @@ interface StopRules {
   /** The board may offer remedies below its result. */
   readonly offersBoardRemedies: boolean;
   readonly showsLanes: boolean;
+  /** The parts of the picture that the chapter leaves out. */
+  readonly leftOut: readonly string[] | undefined;
   /** The step on screen was prepared with its lanes. */
   readonly opensLanes: boolean;
   /** The index of the input with which the lanes and the ghosts begin, in place of the last action. */
@@ -150,6 +152,7 @@ function stopRulesOf(state: DemoState, { isAsking, closed, frame, stop }: ShownS
     canPlaySteps: !isDriving,
     offersBoardRemedies: scene === undefined || isOnDetour,
     showsLanes: isOnDetour || scene?.without?.includes('lanes') !== true,
+    leftOut: isOnDetour ? undefined : scene?.without,
     opensLanes: !isOnDetour && scene?.view === 'cluster' && state.demo.readyId !== undefined,
     fromInput: isOnDetour ? undefined : scene?.fromInput,
     cause: isOnDetour ? undefined : scene?.cause,

@@ -1,7 +1,7 @@
 // The Cluster view: machines with their pods, and below them the lanes of what has happened.
 import { use, useMemo, useRef, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { LayerChoices } from '#app/scenes/cluster/layers.ts';
+import { type LayerChoices, entranceChoices } from '#app/scenes/cluster/layers.ts';
 import { LASTING } from '#app/scenes/cluster/cause/words.ts';
 import type { ClusterScene } from '#app/scenes/cluster/scene.ts';
 import type { SlotMemory } from '#app/scenes/cluster/slots.ts';
@@ -40,12 +40,13 @@ const memory: { slots: SlotMemory } = { slots: new Map() };
 function useLayerChoices(): LayerChoices {
   const chosen = useViews((state) => state.clusterLayers);
   const implied = useViews((state) => state.impliedLayers);
+  const leftOut = useViewRules((rules) => rules.leftOut);
   const hasListedPods = useLastRead(({ litKeys }) => [...litKeys].some((key) => key.startsWith('pods/')));
 
   return useMemo(() => {
     const wanted = [...implied, ...(hasListedPods ? ['names'] : [])];
-    return { ...Object.fromEntries(wanted.map((layer) => [layer, true])), ...chosen };
-  }, [implied, hasListedPods, chosen]);
+    return { ...Object.fromEntries(wanted.map((layer) => [layer, true])), ...chosen, ...entranceChoices(leftOut) };
+  }, [implied, hasListedPods, chosen, leftOut]);
 }
 
 /** Returns the motion of this view that is on the clock, with its frame. */
