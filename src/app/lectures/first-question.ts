@@ -3,6 +3,7 @@
 // A later question gets no picture, because the cluster before it shows the answers to the earlier ones.
 import type { Explainer } from '#app/explainers/explainer.ts';
 import { recordDemo } from '#app/explainers/recorder.ts';
+import { type LayerChoices, entranceChoices } from '#app/scenes/cluster/layers.ts';
 import { EMPTY_MODEL, type Model, applyUpdate } from '#app/scenes/model.ts';
 import { chaptersOf, viewMarkOf } from '#app/scenes/story/chapters.ts';
 import { isAtEnd } from '#app/scenes/story/stops.ts';
@@ -14,7 +15,7 @@ import type { ChapterScene, SavedSession, StoryFrame } from '#protocol/index.ts'
 export interface ClusterBefore {
   readonly model: Model;
   readonly answer: ClusterAnswer;
-  readonly layers: readonly ClusterLayer[];
+  readonly choices: LayerChoices;
 }
 
 const MAX_STEPS = 200;
@@ -25,9 +26,13 @@ const LAYERS_OF_VIEW: Partial<Record<string, readonly ClusterLayer[]>> = { sched
 /** An opened pod asks the page's own cluster for its parts, so a pod stays closed. */
 const OPENING_LAYERS: readonly ClusterLayer[] = ['inside', 'processes', 'process-ids'];
 
-function layersOf({ view = '', layers = [] }: ChapterScene): readonly ClusterLayer[] {
-  const wanted = [...layers, ...(LAYERS_OF_VIEW[view] ?? [])];
-  return CLUSTER_LAYERS.filter((layer) => wanted.includes(layer) && !OPENING_LAYERS.includes(layer));
+/** Returns the layers that the question's slide switches on or off. */
+function choicesOf({ view = '', layers = [], without = [] }: ChapterScene): LayerChoices {
+  const on = [...layers, ...(LAYERS_OF_VIEW[view] ?? [])];
+  // The Scheduling view draws only the nodes and their pods.
+  const off = [...without, ...OPENING_LAYERS, ...(view === 'scheduling' ? ['services', 'control-plane'] : [])];
+  const chosen = CLUSTER_LAYERS.filter((layer) => on.includes(layer) || off.includes(layer));
+  return { ...Object.fromEntries(chosen.map((layer) => [layer, !off.includes(layer)])), ...entranceChoices(off) };
 }
 
 /** Returns undefined if the clicker meets no question. */
@@ -50,9 +55,10 @@ export async function beforeFirstQuestion(session: SavedSession, cluster: Cluste
   const isReached = (): boolean => !action || isAtEnd(chapters, index - 1, { model, frame });
   for (let step = 0; step < MAX_STEPS && !isReached(); step++) await update({ type: 'story', move: 'next', playing: false });
 
-  const layers = layersOf(viewMarkOf(chapters, index) ?? {});
+  const choices = choicesOf(viewMarkOf(chapters, index) ?? {});
+  const layers = CLUSTER_LAYERS.filter((layer) => choices[layer]);
   const answer = await cluster.query<'cluster'>({ type: 'cluster', showSystem: false, layers });
-  return { model, answer: { ...answer, cause: undefined, request: undefined, ghosts: [] }, layers };
+  return { model, answer: { ...answer, cause: undefined, request: undefined, ghosts: [] }, choices };
 }
 
 /** Records an explainer only as far as it is needed. */

@@ -72,6 +72,7 @@ export default {
       deeper: 'Behind Go deeper (G): {{names}}',
       name: 'Name:',
       because: 'Because:',
+      later: 'The cluster has changed by the next question, so look at the screen.',
       ownWords: 'In one sentence, this part showed that',
     },
   },

@@ -65,6 +65,7 @@ export default {
       deeper: '“深入了解”（G）中还有：{{names}}',
       name: '姓名：',
       because: '理由：',
+      later: '到下一题时集群已经变了，请看屏幕。',
       ownWords: '用一句话说说这部分讲了什么：',
     },
   },

@@ -37,12 +37,14 @@ function Question({ step, hasAnswer }: { readonly step: PrintedStep; readonly ha
   return (
     <div className="question">
       <b>{hasAnswer ? t('notes.ask', { question: textOf(question) }) : textOf(question)}</b>
-      {optionsOf(step).map(({ index, letter, text }) => (
-        <p key={letter}>
-          {`${hasAnswer ? '' : '☐ '}${letter}. ${textOf(text)}`}{' '}
-          {hasAnswer && (index === right ? <b>✓</b> : <i>{textOf(whyNot?.[index < right ? index : index - 1])}</i>)}
-        </p>
-      ))}
+      <div className={hasAnswer ? undefined : 'options'}>
+        {optionsOf(step).map(({ index, letter, text }) => (
+          <p key={letter}>
+            {`${hasAnswer ? '' : '☐ '}${letter}. ${textOf(text)}`}{' '}
+            {hasAnswer && (index === right ? <b>✓</b> : <i>{textOf(whyNot?.[index < right ? index : index - 1])}</i>)}
+          </p>
+        ))}
+      </div>
       {hasAnswer ? answer && <p>{textOf(answer)}</p> : <p className="line">{t('lecture.paper.because')}</p>}
     </div>
   );
@@ -92,13 +94,11 @@ function WorksheetPart({ part }: { readonly part: Part }): React.JSX.Element {
       <h2>{textOf(part.title)}</h2>
       {part.before && <PaperPicture before={part.before} />}
       {first && <Question step={first} hasAnswer={false} />}
-      <div className="further">
-        {others.map((step, index) => (
-          <Question key={index} step={step} hasAnswer={false} />
-        ))}
-      </div>
+      {others.length > 0 && <p className="aside">{t('lecture.paper.later')}</p>}
+      {others.map((step, index) => (
+        <Question key={index} step={step} hasAnswer={false} />
+      ))}
       <p className="line">{t('lecture.paper.ownWords')}</p>
-      <p className="line" />
     </section>
   );
 }

@@ -2,31 +2,40 @@
 import { useMemo } from 'react';
 import type { ClusterBefore } from '#app/lectures/first-question.ts';
 import { cameraFor } from '#app/scenes/cluster/camera.ts';
-import { layOut } from '#app/scenes/cluster/layout.ts';
+import { layOut, leastHeight } from '#app/scenes/cluster/layout.ts';
 import { clusterScene } from '#app/scenes/cluster/scene.ts';
+import { FONT_PX } from '#app/scenes/diagram/type-scale.ts';
 import { ClusterPicture } from '../../../diagram/cluster/ClusterPicture.tsx';
 import { TooltipProvider } from '../../../kit/Tooltip.tsx';
 
-const ROOM = { width: 640, height: 380 };
-/** This makes the picture about 110 mm wide. */
-const SCALE = 0.65;
+/** At this zoom the picture is as wide as the text, and its smallest words have 8 pt. */
+const ZOOM = 0.9;
+const WIDTH_PX = 760;
+/** A scene gets the height that it needs, and at least this much. */
+const LEAST_HEIGHT_PX = 200;
+/** The room below a pod's name for its state, its labels or its request. */
+const FACTS_PX = 30;
+
+/** The picture has the few words of a slide. */
+const OPTIONS = { showSystem: false, showsCauses: false, selected: undefined, mayBePost: true, backRowPx: FONT_PX.text };
 
 export function PaperPicture({ before }: { readonly before: ClusterBefore }): React.JSX.Element {
   const drawn = useMemo(() => {
-    const choices = { inside: false, ...Object.fromEntries(before.layers.map((layer) => [layer, true])) };
-    const options = { room: ROOM, choices, showSystem: false, showsCauses: false, selected: undefined, mayBePost: true };
-    const scene = clusterScene(before.model, before.answer, { ...options, slots: new Map() });
-    const layout = layOut(scene, ROOM);
-    return { scene, layout, camera: cameraFor(layout.bounds, ROOM) };
+    const { model, answer, choices } = before;
+    const leastRoom = { width: WIDTH_PX, height: LEAST_HEIGHT_PX };
+    const scene = clusterScene(model, answer, { ...OPTIONS, room: leastRoom, choices, slots: new Map() });
+
+    const room = { ...leastRoom, height: Math.max(LEAST_HEIGHT_PX, leastHeight(scene, leastRoom) + FACTS_PX) };
+    const layout = layOut(scene, room);
+    return { scene, layout, camera: cameraFor(layout.bounds, room) };
   }, [before]);
 
+  // With a transform, the browser would shrink the whole page until the unscaled picture fits.
   return (
-    <figure style={{ width: ROOM.width * SCALE, height: drawn.camera.height * SCALE }} data-testid="worksheet-picture" inert>
-      <div style={{ transform: `scale(${SCALE})` }}>
-        <TooltipProvider>
-          <ClusterPicture {...drawn} width={ROOM.width} showsCauses={false} />
-        </TooltipProvider>
-      </div>
+    <figure style={{ zoom: ZOOM }} data-testid="worksheet-picture" inert>
+      <TooltipProvider>
+        <ClusterPicture {...drawn} width={WIDTH_PX} showsCauses={false} />
+      </TooltipProvider>
     </figure>
   );
 }
