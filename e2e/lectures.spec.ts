@@ -86,6 +86,11 @@ test('the class chooses the words of its site, keeps them over a reload, and tak
   await pressUntil(page, /^self-healing 1-done/);
   await expect(page.getByTestId('visitor-window')).toContainText('Room 4: hi!');
 
+  // The next question is about one container, so its slide leaves out the Service and its visitors.
+  await press(page, 'PageDown');
+  await expect(page.getByTestId('cluster-pod')).toHaveCount(3);
+  await expect(page.getByTestId('visitor-window')).toHaveCount(0);
+
   const seat = page.getByTestId('seat-panel');
   while (!(await page.getByTestId('demo-name').textContent())?.includes('you are the controller')) await press(page, 'PageDown');
   await expect(seat.getByTestId('seat-known')).toContainText('You know of 2');
@@ -108,5 +113,9 @@ test('a ready worksheet draws the cluster before a question, and not its result'
 
   const part = paper.locator('main > section', { hasText: 'How many run?' });
   await expect(part.locator('[data-testid=cluster-pod][data-name^=site]')).toHaveCount(1, { timeout: 120_000 });
-  await expect(paper.getByTestId('worksheet-picture')).toHaveCount(6);
+  await expect(paper.getByTestId('worksheet-picture')).toHaveCount(5);
+
+  // The browser would shrink the whole sheet for a picture that is wider than the text.
+  const picture = part.getByTestId('cluster-picture');
+  expect((await picture.boundingBox())!.width).toBeLessThanOrEqual((await part.boundingBox())!.width);
 });

@@ -152,7 +152,7 @@ export default {
   fact: {
     free: '{{percent}}% left free',
     freeCpu: '{{percent}}% of CPU left free',
-    freeCpuBrief: '{{percent}}% CPU free',
+    freeCpuBrief: 'Leaves {{percent}}% free',
     freeWithDefaults: 'about {{percent}}% left free',
     full: 'CPU and memory {{percent}}% full',
     moreEven: 'CPU and memory {{percent}}% more even',

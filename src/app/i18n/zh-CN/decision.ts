@@ -151,7 +151,7 @@ export default {
   fact: {
     free: '空闲 {{percent}}%',
     freeCpu: 'CPU 还剩 {{percent}}%',
-    freeCpuBrief: 'CPU 剩 {{percent}}%',
+    freeCpuBrief: '放下后剩 {{percent}}%',
     freeWithDefaults: '空闲约 {{percent}}%',
     full: 'CPU 和内存平均占用 {{percent}}%',
     moreEven: 'CPU 与内存差距缩小 {{percent}}%',

@@ -22,7 +22,7 @@ const changesCluster = ({ branches: [{ inputs }] }: Stop): boolean => inputs.som
 /** Splits a stop in two. Its actions happen while the class has the seat, and its result comes once the seat is left. */
 function withSeat({ text, note, branches: [branch] }: Stop, { name, says, returnName }: ClassSeat): readonly Stop[] {
   // The picture shares the slide with the seat's moves.
-  const scene = { ...PLAIN_CLUSTER, without: ['lanes', 'names', 'addresses'] };
+  const scene = { ...PLAIN_CLUSTER, without: ['lanes', 'names', 'addresses', 'services'] };
   const seated = { ...branch, inputs: [TAKE_SEAT, ...branch.inputs], since: 2, scene, subject: [], says, goal: HAS_NODES };
   return [
     { name, text: says, keywords: [], branches: [seated] },

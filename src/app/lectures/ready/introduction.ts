@@ -1,21 +1,9 @@
 // The steps of the lecture “Introduction to Kubernetes”.
-import { APPLICATION, PLAIN_CLUSTER, type Selection, type SelectionsOf, ringed, text, vote } from './selection.ts';
+import { APPLICATION, ONLY_NODES, PLAIN_CLUSTER, type Selection, type SelectionsOf, ringed, text, vote } from './selection.ts';
 
 const SITE_PODS = ['pods/default/site-*'];
 
-const DOCKER: Selection = {
-  steps: [1, 2],
-  scene: APPLICATION,
-  changes: {
-    1: {
-      name: text('Both programs crash', '两个程序都崩溃了'),
-      says: text(
-        'We told Docker to restart the site, and it does. The blog stays dead.',
-        '我们事先让 Docker 重启网站，它照做了。博客就此停止。',
-      ),
-    },
-  },
-};
+const DOCKER: Selection = { steps: [2], scene: APPLICATION };
 
 const POD: Selection = {
   steps: [1, 2],
@@ -24,9 +12,11 @@ const POD: Selection = {
     1: {
       name: text('One pod, with two containers', '一个 Pod，两个容器'),
       says: text(
-        'The green shell is the pod. helper writes our page, and web serves it.',
-        '绿色的外壳就是 Pod。helper 写出网页，web 把它提供给访客。',
+        'The green shell is the pod. It holds the containers web and helper.',
+        '绿色的外壳就是 Pod，里面有 web 和 helper 两个容器。',
       ),
+      subject: ['pods/default/site'],
+      scene: { without: ['inside'], layers: ['addresses'] },
     },
   },
 };
@@ -43,27 +33,29 @@ const DEPLOYMENT: Selection = {
       subject: ['deployments.apps/default/site'],
     },
     2: {
-      name: text('A controller creates the pods', '控制器创建 Pod'),
-      says: text('The three pods have no node yet, so they wait at the scheduler.', '三个 Pod 还没有节点，都在调度器那里等着。'),
-      subject: SITE_PODS,
+      poll: vote(
+        text('The Deployment is stored. Who creates its three pods?', 'Deployment 已经存好了。三个 Pod 由谁来创建？'),
+        [text('The API server', 'API 服务器'), text('It only stores what others send.', '它只保存别人发来的东西。')],
+        [text('A controller', '控制器')],
+        [text('The nodes', '各个节点'), text('A node runs only the pods that it is given.', '节点只运行分给它的 Pod。')],
+      ),
+      says: text('A controller does. The new pods wait for the scheduler.', '是控制器。新 Pod 正等着调度器。'),
+      subject: ['kube-controller-manager'],
     },
     4: {
-      poll: vote(
-        text('The scheduler picks a node for each pod. Where do they go?', '调度器为每个 Pod 挑选节点。它们会去哪里？'),
-        [text('All to one node', '全去一个节点'), text('Then one failure would stop them all.', '那样一次故障就全没了。')],
-        [text('One to each node', '每个节点一个')],
-        [text('Two and one', '两个在一起，一个单独'), text('A node that has a copy already scores lower.', '已经有副本的节点得分较低。')],
-      ),
+      poll: 'none',
+      name: text('The scheduler picks a node for each pod', '调度器为每个 Pod 挑选节点'),
       says: text('The scheduler spreads copies out, so each node gets one.', '调度器会把副本分散开，每个节点各得一个。'),
       subject: SITE_PODS,
     },
     6: {
       name: text('Each node starts its pod', '各节点启动自己的 Pod'),
       says: text(
-        'The wheel on each node is its agent, the kubelet. It starts the container.',
-        '每个节点上的舵轮是它的代理 kubelet，容器由它启动。',
+        'Each node has an agent for that, the kubelet. All three pods now run.',
+        '这件事由各节点的代理 kubelet 来做。三个 Pod 都运行起来了。',
       ),
-      subject: ['kubelet/*'],
+      subject: SITE_PODS,
+      scene: { cause: undefined },
     },
   },
 };
@@ -73,23 +65,20 @@ const SERVICE: Selection = {
   changes: {
     opening: { scene: { layers: ['addresses'] } },
     1: {
-      name: text('A Service: one address for all three', 'Service：三个 Pod 共用的一个地址'),
-      says: text(
-        'It sends visitors to the pods with the label app=site, its endpoints.',
-        '它把访客转给带有标签 app=site 的 Pod，也就是它的端点。',
+      poll: vote(
+        text('We add a Service, and a visitor calls it. Which pod answers?', '加上 Service，一位访客来访问它。哪个 Pod 响应？'),
+        [text('Always the first', '总是第一个'), text('Then the other two would be idle.', '那样另外两个就闲着了。')],
+        [text('All three at once', '三个一起'), text('A visit needs only one answer.', '一次访问只需要一个响应。')],
+        [text('Any one of them', '其中任意一个')],
       ),
+      says: text('The Service passes each visit to one of its three pods, at random.', 'Service 把每次访问随机转给三个 Pod 中的一个。'),
+      scene: { layers: [], without: ['control-plane', 'labels', 'addresses'] },
     },
     4: {
-      poll: vote(
-        text('A pod is replaced, and gets a new address. What must visitors do?', '一个 Pod 被替换，地址变了。访客需要做什么？'),
-        [text('Call the new pod', '改访问新 Pod'), text('Visitors never call a pod’s own address.', '访客从不直接访问 Pod 的地址。')],
-        [text('Wait a minute', '等上一分钟'), text('The other pods answer meanwhile.', '这期间有别的 Pod 应答。')],
-        [text('Nothing at all', '什么都不用做')],
-      ),
-      says: text(
-        'The Service keeps its address, and finds the new pod. No visit fails.',
-        'Service 的地址不变，它自己找到了新 Pod，没有访问失败。',
-      ),
+      poll: 'none',
+      name: text('A pod is replaced', '一个 Pod 被替换了'),
+      says: text('The new pod has the label app=site too, so the Service finds it.', '新 Pod 也带着标签 app=site，所以 Service 找得到它。'),
+      scene: { layers: ['labels'], without: ['control-plane', 'names'] },
     },
   },
 };
@@ -99,20 +88,20 @@ const HEALING: Selection = {
   changes: {
     2: {
       question: text('The container on node-2 crashes. What happens?', 'node-2 上的容器崩溃了，会怎样？'),
-      says: text('The kubelet restarts the container, in the same pod: 1 restart.', 'kubelet 在原来的 Pod 里重启容器，记一次重启。'),
-      scene: { ...PLAIN_CLUSTER, ...ringed('default/$POD(site@node-2)'), without: ['lanes', 'control-plane'] },
+      says: text('The pod keeps its name and its node, and counts 1 restart.', 'Pod 的名字和节点都没变，只记了一次重启。'),
+      scene: { ...ONLY_NODES, ...ringed('default/$POD(site@node-2)'), layers: ['names'] },
     },
     3: {
-      says: text('It also counts two where three are wanted, and creates a new pod.', '它也数出要三个、只有两个，于是新建了一个 Pod。'),
+      says: text(
+        'It counts two pods where three are wanted, and creates the one on node-2.',
+        '它数出要三个、只有两个，于是新建了 node-2 上的那个。',
+      ),
       subject: ['newPods', 'kube-controller-manager'],
       scene: PLAIN_CLUSTER,
       seat: {
         name: text('A pod is deleted, and you are the controller', '一个 Pod 被删了，你们来当控制器'),
-        says: text(
-          'site wants three pods, and has two. Nothing happens unless you act.',
-          'site 要三个 Pod，现在只有两个。你们不动手，就什么也不会发生。',
-        ),
-        returnName: text('We rewind, and the real controller has its turn', '倒回去，换真正的控制器来做'),
+        says: text('Nothing happens unless you act.', '你们不动手，就什么也不会发生。'),
+        returnName: text('The same again, with the real controller', '再来一次，换真正的控制器来做'),
       },
     },
     4: {
@@ -123,12 +112,13 @@ const HEALING: Selection = {
           text('The silence might be a brief network fault.', '失联也许只是短暂的网络故障。'),
         ],
         [text('It is marked as lost', '它被标为失联')],
-        [text('It leaves the cluster', '它被移出集群'), text('The node might come back.', '节点也许还会恢复。')],
+        [text('It is rebooted', '它被重新开机'), text('Kubernetes cannot switch a machine on.', 'Kubernetes 没法给机器开机。')],
       ),
       says: text(
         'One visit in three fails, until node-2 is marked as lost: NotReady.',
         '三次访问就有一次失败，直到 node-2 被标为失联：NotReady。',
       ),
+      scene: { without: ['lanes'] },
     },
     5: {
       name: text('Five minutes later', '又过了五分钟'),

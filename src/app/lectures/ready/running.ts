@@ -1,11 +1,10 @@
 // The steps of the lecture “Running a site”.
 import type { Goal } from '#app/lessons/goals/goal.ts';
 import type { ChapterScene } from '#protocol/index.ts';
-import { APPLICATION, PLAIN_CLUSTER, type Selection, type SelectionsOf, text, vote } from './selection.ts';
+import { APPLICATION, ONLY_NODES, PLAIN_CLUSTER, type Selection, type SelectionsOf, text, vote } from './selection.ts';
 
 /** An opened pod has no room below the visitor's window. */
 const CLOSED_PODS: ChapterScene = { without: ['lanes', 'control-plane', 'inside'] };
-const WINDOW = ['visitorWindow'];
 
 const visitorsGet = (page: { readonly contains: string } | { readonly lacks: string }): Goal => ({
   traffic: { service: 'site', namespace: 'default', rate: { min: 1 }, seconds: 30, page },
@@ -16,18 +15,34 @@ const UPDATE: Selection = {
   changes: {
     1: { scene: APPLICATION },
     2: {
-      question: text('We change the image from v1 to v2. What happens first?', '把镜像从 v1 改成 v2，第一步是什么？'),
-      scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS },
-    },
-    3: {
-      name: text('Three rounds later', '三轮之后'),
-      says: text(
-        'Each v1 pod left only once a v2 pod was ready. No visit failed.',
-        '每次都等 v2 的 Pod 就绪，才撤下一个 v1。没有访问失败。',
+      poll: vote(
+        text('We change the image from v1 to v2. What happens first?', '把镜像从 v1 改成 v2，第一步是什么？'),
+        [
+          text('An old pod stops', '停掉一个旧 Pod'),
+          text('By default, none of three pods may be missing.', '默认情况下，三个 Pod 一个也不能少。'),
+        ],
+        [text('A new pod starts', '启动一个新 Pod')],
+        [
+          text('A pod is changed', '修改一个 Pod'),
+          text('A Deployment replaces pods, and never edits them.', 'Deployment 只替换 Pod，从不修改它们。'),
+        ],
       ),
-      scene: { ...PLAIN_CLUSTER, without: ['lanes', 'control-plane'] },
+      says: text('A fourth pod starts with v2. All three v1 pods still run.', '第四个 Pod 用 v2 启动，三个 v1 的 Pod 都还在运行。'),
+      scene: ONLY_NODES,
     },
-    4: { scene: CLOSED_PODS },
+    3: { name: text('Three rounds later', '三轮之后'), scene: { ...PLAIN_CLUSTER, without: ['lanes', 'control-plane'] } },
+    4: {
+      poll: vote(
+        text('What if we release v9, which does not exist?', '要是发布了并不存在的 v9 呢？'),
+        [text('The site goes down', '网站中断'), text('No old pod stops before a new one is ready.', '新 Pod 没就绪，旧的就不会停。')],
+        [
+          text('It is rolled back', '自动回滚'),
+          text('Kubernetes only reports that the update is stuck.', 'Kubernetes 只会报告更新卡住了。'),
+        ],
+        [text('The update stalls', '更新卡住')],
+      ),
+      scene: ONLY_NODES,
+    },
     5: { name: text('We roll back: kubectl rollout undo', '回滚：kubectl rollout undo'), scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS } },
   },
 };
@@ -35,46 +50,51 @@ const UPDATE: Selection = {
 /** The lecture leaves out the mounted files, so the price has only one copy. */
 const SETTINGS: Selection = {
   steps: [1, 3, 4],
-  scene: CLOSED_PODS,
   changes: {
     1: {
-      name: text('The price now comes from a ConfigMap', '价格改从 ConfigMap 读取'),
-      says: text('The ConfigMap says 12, and so visitors read “Today: 12”.', 'ConfigMap 里是 12，访客看到的就是“Today: 12”。'),
+      name: text('A new cluster, where the price comes from a ConfigMap', '新集群：价格从 ConfigMap 读取'),
+      says: text('The ConfigMap says 12. A new pod gets that as its variable PRICE.', 'ConfigMap 里是 12，新 Pod 把它用作环境变量 PRICE。'),
+      scene: ONLY_NODES,
     },
     3: {
       poll: vote(
-        text('We change the ConfigMap to 20. What do visitors get a minute later?', '把 ConfigMap 改成 20，一分钟后访客看到什么？'),
-        [text('The new price', '新价格'), text('The variable was copied when the container started.', '环境变量是容器启动时复制过去的。')],
-        [text('The old price', '旧价格')],
-        [text('An error page', '错误页面'), text('Changing a ConfigMap restarts nothing.', '修改 ConfigMap 不会触发任何重启。')],
+        text(
+          'We change the ConfigMap to 20. What is the pod’s variable a minute later?',
+          '把 ConfigMap 改成 20，一分钟后 Pod 的环境变量是多少？',
+        ),
+        [text('Now 20', '变成 20'), text('The variable was copied when the container started.', '环境变量是容器启动时复制过去的。')],
+        [text('Still 12', '还是 12')],
+        [text('Empty', '变成空的'), text('Changing a ConfigMap does nothing to a variable.', '修改 ConfigMap 不会影响环境变量。')],
       ),
       says: text('The ConfigMap says 20, but the pod keeps the 12 that it started with.', 'ConfigMap 已是 20，Pod 手里却还是启动时的 12。'),
       goal: visitorsGet({ contains: 'Today: 12' }),
-      subject: WINDOW,
+      subject: ['configmaps/default/site', 'variable:PRICE'],
+      scene: ONLY_NODES,
     },
     4: {
       name: text('We restart the Deployment', '重启 Deployment'),
       says: text('The new pod copies the new value, and visitors get 20.', '新 Pod 复制到了新的值，访客看到的是 20。'),
       goal: visitorsGet({ contains: 'Today: 20' }),
-      scene: { output: undefined },
+      scene: { ...CLOSED_PODS, output: undefined },
     },
   },
 };
 
 const CRASH: Selection = {
   steps: [1, 3, 4, 5],
-  scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS },
   changes: {
     1: {
       name: text('The image’s name has a typo', '镜像名写错了'),
       says: text(
-        'ImagePullBackOff: the image cannot be fetched, so every visit fails.',
-        'ImagePullBackOff：镜像拉不下来，所有访问都失败了。',
+        'ImagePullBackOff: there is no site:v33, so the container cannot start.',
+        'ImagePullBackOff：没有 site:v33 这个镜像，容器起不来。',
       ),
+      scene: ONLY_NODES,
     },
     3: {
       name: text('We correct the name', '把名字改对'),
       says: text('Now the program starts, but exits with an error, again and again.', '程序能启动了，却一次又一次报错退出。'),
+      scene: ONLY_NODES,
     },
     4: {
       poll: vote(
@@ -83,15 +103,21 @@ const CRASH: Selection = {
         [text('kubectl exec site', 'kubectl exec site'), text('There is no running container to enter.', '没有运行中的容器可以进入。')],
         [text('kubectl logs site', 'kubectl logs site')],
       ),
+      scene: ONLY_NODES,
     },
-    5: { name: text('We set PRICE', '补上 PRICE') },
+    5: {
+      name: text('We set PRICE', '补上 PRICE'),
+      says: text('A new pod gets PRICE from the ConfigMap, and our site is back.', '新 Pod 从 ConfigMap 得到了 PRICE，网站恢复了。'),
+      scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS },
+    },
   },
 };
 
 const STORAGE: Selection = {
   steps: [1, 2, 3, 4],
-  scene: { ...PLAIN_CLUSTER, ...CLOSED_PODS },
+  scene: { ...PLAIN_CLUSTER, without: ['lanes', 'control-plane', 'inside', 'versions'] },
   changes: {
+    opening: { scene: { layers: ['claims'] } },
     1: {
       poll: vote(
         text('The pod is replaced on the same node. Where is Ann’s review?', 'Pod 在同一个节点上被替换，Ann 的评价在哪里？'),
@@ -100,16 +126,23 @@ const STORAGE: Selection = {
         [text('In the image', '在镜像里'), text('A running container never writes to its image.', '运行中的容器不会改动镜像。')],
       ),
       goal: visitorsGet({ lacks: 'Ann' }),
+      says: text(
+        'The page has lost Ann’s stars. The emptyDir went with the old pod.',
+        '页面上没有 Ann 的星星了，emptyDir 随旧 Pod 一起没了。',
+      ),
     },
-    2: { name: text('We ask for a disk, with a claim', '用 PVC 申请一块磁盘') },
+    2: { name: text('We ask for a disk, with a claim', '用 PVC 申请一块磁盘'), subject: [], scene: ONLY_NODES },
     3: {
       name: text('A new pod uses the claim', '新 Pod 用上这个 PVC'),
-      says: text('The claim gets a disk, and Ann writes her review again.', 'PVC 得到了磁盘，Ann 重新写下评价。'),
+      says: text('The claim gets a disk, where the site now saves its reviews.', 'PVC 得到了磁盘，网站从此把评价存在上面。'),
+      scene: ONLY_NODES,
     },
     4: {
       poll: 'none',
       name: text('We move the site to node-2', '把网站搬到 node-2'),
-      says: text('Visits fail while the disk is moved. Then the review is back.', '磁盘挪过去的这段时间访问会失败，之后评价又回来了。'),
+      says: text('The new pod names the same claim, and so gets the same disk.', '新 Pod 引用同一个 PVC，拿到的还是那块磁盘。'),
+      subject: ['volume'],
+      scene: ONLY_NODES,
     },
   },
 };

@@ -1,18 +1,25 @@
 // The steps of the lecture “Scheduling”.
-import { BOARD, PLAIN_CLUSTER, type Selection, type SelectionsOf, text, vote } from './selection.ts';
-
-const SITE_PODS = ['pods/default/site-*'];
+import { BOARD, type Selection, type SelectionsOf, text, vote } from './selection.ts';
 
 const CHOICE: Selection = {
   steps: [1, 2, 3, 4],
-  // The picture would answer this question.
-  changes: { 2: { poll: 'none' } },
+  changes: {
+    2: {
+      // The picture would answer this step's question.
+      poll: 'none',
+      says: text(
+        'site has requested 3 of node-3’s 4 CPUs, so medium does not fit there.',
+        'node-3 的 4 个 CPU 已被 site 请求了 3 个，medium 放不下。',
+      ),
+    },
+    3: { subject: ['nodes//node-1'] },
+    4: { question: text('Six CPUs are free in all. huge requests 4. What happens?', '空闲的 CPU 一共六个，huge 请求 4 个，会怎样？') },
+  },
 };
 
 const AFFINITY: Selection = {
   steps: [1, 4],
   changes: {
-    opening: { scene: { without: ['control-plane', 'labels'] } },
     4: {
       poll: vote(
         text(
@@ -26,8 +33,6 @@ const AFFINITY: Selection = {
         [text('Three', '三个')],
         [text('Still one', '还是一个'), text('Each copy is placed separately.', '每个副本是单独调度的。')],
       ),
-      scene: { ...PLAIN_CLUSTER, without: ['lanes', 'labels'] },
-      subject: SITE_PODS,
     },
   },
 };
@@ -42,24 +47,25 @@ const SPREAD: Selection = {
         'zone-b was already one ahead, so it goes to zone-a: two and two.',
         'zone-b 已经多出一个，所以它去了 zone-a，两边各两个。',
       ),
-      subject: ['podCount'],
+      subject: ['newPods'],
     },
     5: {
       poll: vote(
-        text('We scale down to two copies. Which are left?', '缩容到两个副本，留下的是哪两个？'),
-        [text('One in each zone', '每个可用区一个'), text('A scale-down does not read the rule.', '缩容时并不看这条约束。')],
-        [text('Both in zone-a', '都在 zone-a')],
-        [text('Both in zone-b', '都在 zone-b'), text('The pods on the most crowded node go first.', '挤在同一节点上的 Pod 先被删。')],
+        text('We scale down to two copies. Does the rule keep the zones even?', '缩容到两个副本，约束还能让可用区保持均衡吗？'),
+        [text('Yes, at once', '能，立刻均衡'), text('A scale-down does not read the rule.', '缩容时并不看这条约束。')],
+        [text('Yes, after a while', '能，过一会儿'), text('No pod is moved to even the zones out.', '不会为了均衡去挪动 Pod。')],
+        [text('Not always', '不一定')],
       ),
-      says: text('A scale-down ignores the rule, and empties the most crowded node.', '缩容不看约束，先删最拥挤的节点上的 Pod。'),
+      says: text('A scale-down ignores the rule. Here it empties zone-b.', '缩容不看约束，这次把 zone-b 删空了。'),
+      subject: ['nodes//node-3'],
     },
   },
 };
 
 const TAINTS: Selection = {
-  steps: [1, 2, 4],
-  scene: { ...PLAIN_CLUSTER, without: ['lanes', 'control-plane', 'labels', 'names', 'requests'] },
+  steps: [1, 2, 3, 4],
   changes: {
+    opening: { scene: { without: ['control-plane', 'labels', 'names', 'requests'] } },
     1: {
       name: text('We taint node-2 with NoSchedule, and add a copy', '给 node-2 打上 NoSchedule 污点，再加一个副本'),
       says: text(
@@ -73,38 +79,38 @@ const TAINTS: Selection = {
         '数据团队的 Pod report 容忍这个污点，它可以去哪里？',
       ),
       says: text('A toleration permits, but does not attract: report went to node-1.', '容忍度只是允许，并不吸引：report 去了 node-1。'),
-      subject: ['pods/default/report'],
     },
+    3: { name: text('Their pod train also asks for the node’s label', '他们的 Pod train 还要求节点带上标签') },
     4: {
       name: text('We make the taint stricter: NoExecute', '把污点改得更严：NoExecute'),
       goal: { objects: { kind: 'pods', selector: 'app=site', where: { 'spec.nodeName': 'node-1' }, count: 3 } },
+      scene: { without: ['control-plane', 'services', 'requests'] },
     },
   },
 };
 
-const PENDING: Selection = { steps: [1, 4], changes: { 4: { scene: BOARD } } };
+const PENDING: Selection = {
+  steps: [1, 4],
+  changes: {
+    4: { poll: 'none', name: text('We delete batch, which frees 2 CPUs', '删除 batch，腾出 2 个 CPU'), scene: { section: undefined } },
+  },
+};
 
 const PREEMPTION: Selection = {
   steps: [2, 4],
   changes: {
-    opening: { scene: BOARD },
     2: {
-      says: text('batch gets the free node, and the cluster is full again.', 'batch 得到了空出的节点，集群又满了。'),
+      name: text('A new cluster, in which batch gets the last free node', '新集群：batch 拿到了最后一个空节点'),
+      says: text('Both nodes are full. site has priority 100, and batch only 10.', '两个节点都满了。site 的优先级是 100，batch 只有 10。'),
       goal: { objects: { kind: 'pod', name: 'batch', where: { 'status.phase': 'Running' } } },
       subject: ['pods/default/batch'],
       scene: BOARD,
     },
     4: {
-      question: text(
-        'site, with priority 100, needs a second copy. batch has 10. What happens?',
-        '优先级 100 的 site 要加一个副本，batch 只有 10。会怎样？',
-      ),
       says: text(
         'The scheduler deletes batch, and the copy takes its node: preemption.',
         '调度器删除 batch，把节点让给新副本，这就是抢占。',
       ),
-      subject: SITE_PODS,
-      scene: { ...PLAIN_CLUSTER, without: ['lanes', 'control-plane', 'names'], layers: ['requests'] },
     },
   },
 };

@@ -37,6 +37,8 @@ export type SelectionsOf<Id extends ReadyLectureId> = Readonly<Record<(typeof RE
 export const APPLICATION: ChapterScene = { without: ['control-plane'] };
 /** The Cluster picture without its lanes, and without the arrow and the bubble of a cause. */
 export const PLAIN_CLUSTER: ChapterScene = { view: 'cluster', without: ['lanes'], cause: { kind: 'none' } };
+/** The nodes and their pods have the slide to themselves. */
+export const ONLY_NODES: ChapterScene = { ...PLAIN_CLUSTER, without: ['lanes', 'control-plane', 'services'] };
 export const BOARD: ChapterScene = { view: 'scheduling', section: 'board', lastStep: undefined };
 
 export const text = (en: string, chinese: string): Text => ({ en, 'zh-CN': chinese });

@@ -12,6 +12,8 @@ useShownStop.subscribe(({ closed }, before) => {
   if (parts.length === 0) return;
 
   style ??= document.createElement('style');
-  style.textContent = `${targetSelector(parts, [])} { outline: 2px solid var(--now); outline-offset: -1px }`;
+  // A slide's words fill their boxes, so its outlines keep a distance.
+  const selector = targetSelector(parts, []);
+  style.textContent = `${selector} { outline: 2px solid var(--now); outline-offset: -1px } [data-slide] ${selector} { outline-offset: 1px }`;
   document.head.append(style);
 });

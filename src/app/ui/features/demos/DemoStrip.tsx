@@ -29,6 +29,9 @@ import { ChapterCount, Strip } from './Strip.tsx';
 import { Tally } from './Tally.tsx';
 import '../../kit/texts/demos.ts';
 
+/** A ready lecture's heading has said what a command does, so a longer one is not worth a second line. */
+const LECTURE_COMMAND_LETTERS_MAX = 56;
+
 function Detour(): React.JSX.Element {
   const { t } = useTranslation('demos');
   // In a seat, the clicker makes the moves.
@@ -120,7 +123,8 @@ function Heading({ chapters, cursor }: { readonly chapters: readonly Chapter[]; 
   const showsName = isQuestionTitle ? isOwnDemo && isAnswered && mark.name !== undefined : cursor.phase !== 'question';
   const isAboveOutput = mark.output && chapter.lastJoinedIndex === undefined && (mark.offset || (presenter && isAnswered));
   // The command could be the answer to an open question. A ready lecture's question has said what it does.
-  const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput && !(isQuestionTitle && isReadyLecture);
+  const isLeftOut = isReadyLecture && (isQuestionTitle || (command?.length ?? 0) > LECTURE_COMMAND_LETTERS_MAX);
+  const showsCommand = mark.name && command && cursor.phase !== 'question' && !isAboveOutput && !isLeftOut;
   return (
     <>
       <ChapterCount chapter={mark.deeper ? `${number}+` : number} count={count} />

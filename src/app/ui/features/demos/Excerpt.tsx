@@ -1,6 +1,6 @@
 import { useShownStop } from '#app/state/demo-stop.ts';
 import type { ChapterMark } from '#protocol/index.ts';
-import { useViewRules } from '../../actions/useViewRules.ts';
+import { useIsSubject, useViewRules } from '../../actions/useViewRules.ts';
 import { EXCERPT_ID, useDemoPanels } from '../../actions/demos/panels.ts';
 import { useMediaQuery } from '../../kit/useMediaQuery.ts';
 import { ChapterConsole } from './ChapterConsole.tsx';
@@ -16,6 +16,7 @@ export function Excerpt({ mark }: { readonly mark: ChapterMark }): React.ReactNo
   const lines = useDemoPanels(({ knobLines }) => knobLines ?? mark.lines ?? '');
   const isSlide = useViewRules((rules) => rules.isSlide);
   const isAsking = useViewRules((rules) => rules.isAsking);
+  const isAboutOutput = useIsSubject('output');
   const isTall = useMediaQuery(TALL);
   const isAtEnd = useShownStop(({ stop, hasStepsLeft }) => stop?.phase === 'done' && !hasStepsLeft);
 
@@ -26,7 +27,7 @@ export function Excerpt({ mark }: { readonly mark: ChapterMark }): React.ReactNo
   if (!showsOutput && !showsLines) return null;
 
   return (
-    <div id={EXCERPT_ID} className={styles['excerpt']}>
+    <div id={EXCERPT_ID} className={styles['excerpt']} data-about-output={isAboutOutput || undefined}>
       {showsLines && (
         <pre style={{ columnCount }} data-testid="demo-lines">
           {lines}

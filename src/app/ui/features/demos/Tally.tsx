@@ -67,7 +67,7 @@ export function Tally({ mark, cursor, showsRight }: TallyProps): React.ReactNode
         })}
       </ul>
       {cursor.phase === 'question' && (
-        <p className={styles['hint']} data-auto-hide={canVoteAgain(hands) ? undefined : true}>
+        <p className={styles['hint']} data-auto-hide>
           {t('hands.hint', { example: `${first.letter}12 ${second?.letter}7` })}
           {canVoteAgain(hands) && (
             <Button small look="outlined" data-testid="demo-vote-again" onClick={voteAgain}>
