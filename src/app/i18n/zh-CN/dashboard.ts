@@ -4,7 +4,7 @@ export default {
   install: {
     title: 'Dashboard 是一个附加组件',
     text: '它运行在一个 Pod 里，用列表和图表展示你的对象。和 kubectl 一样，它的数据全部来自 API 服务器。真实的项目已停止维护。',
-    past: '此刻它还没有安装。如果在这里安装，此刻之后的内容会被丢弃。',
+    past: '此刻还没有安装。如果从这一刻安装，之后的历史会被丢弃。',
     button: '安装 Dashboard',
   },
   down: {
@@ -33,7 +33,7 @@ export default {
   request: {
     show: '在流程视图中查看',
     hint: '再发送一次这个请求，并在流程视图中查看处理过程',
-    past: '请先回到最新的时刻。从这里发送请求会丢弃之后的所有内容。',
+    past: '请先回到最新的时刻。在此刻发送请求会丢弃之后的全部历史。',
   },
   error: {
     forbidden: 'API 服务器拒绝了请求',
@@ -68,7 +68,7 @@ export default {
   path: {
     label: '指标从每个 kubelet 汇集到 metrics-server，再经 API 服务器提供给自动扩缩器、kubectl top 和 Dashboard。',
     kubelets: '测量节点上的容器',
-    someKubelets: '{{total}} 个中只有 {{answered}} 个应答',
+    someKubelets: '{{total}} 个中只有 {{answered}} 个有响应',
     scrape: '每 15 秒',
     scraped: '上次采集于 {{seconds}} 秒前',
     noScrape: '还没有采集过',

@@ -38,7 +38,7 @@ export default {
   startThisKubelet: '启动它的 kubelet',
   stopKubeletHint: '机器和上面的容器继续运行',
   takeSeat: '扮演这个组件',
-  takeSeatHint: '真正的组件停下来，由你来做它的工作',
+  takeSeatHint: '停掉真正的组件，由你接替它的工作',
   stopThisComponent: '停止此组件',
   startThisComponent: '启动此组件',
   cutThis: '切断与 API 服务器的连接',

@@ -1,6 +1,6 @@
 export default {
   status: {
-    absent: '日志只是某个节点上的文件，Pod 一删就没了。日志附加组件会把每一行复制到安全的地方。',
+    absent: '日志只是某个节点上的文件，会随 Pod 一起删除。日志附加组件会把每一行复制到安全的地方。',
     noCollector: 'Elasticsearch 在运行，但没有 Fluentd，收不到新日志。',
     starting: '正在等 Fluentd 连上 Elasticsearch。在此之前，日志只留在文件里。',
     flowing: 'Fluentd 把每一行新日志送出节点，所以 Pod 删除之后也能查到。',

@@ -1,6 +1,6 @@
 export default {
   set: {
-    explain: '勾选你的要求，并填写分值。各项都与学生自己起的名字无关。',
+    explain: '勾选你的要求，并填写分值。学生怎么命名都不影响评分。',
     min: '工作负载的个数',
     unit: '分',
     total: '共 {{items}} 项，满分 {{points}} 分。',
@@ -16,7 +16,7 @@ export default {
     openFolder: '打开我的文件夹',
     openZip: '打开 ZIP',
     checking: '正在一个新集群里检查 {{folder}}/…',
-    checked: '这是 {{folder}}/ 里的文件的得分。“?”由老师决定。',
+    checked: '这是 {{folder}}/ 中文件的得分。“?”由老师决定。',
     changed: '上次检查之后，{{folder}}/ 里的文件有改动。',
     checkAgain: '重新检查',
     close: '关闭评分表',
@@ -24,13 +24,13 @@ export default {
   handIn: {
     noProject: '还没有打开项目。请先打开评分表，再打开你的项目文件夹。',
     openChecklist: '打开评分表',
-    points: '作答文件只包含下面列出的内容。它的得分：',
+    points: '作答文件只包含下面列出的内容。得分：',
     manifests: '项目的清单（{{total}} 个文件）',
     manifestsExplain: '它们会原样交给老师，其中的 Secret 也不例外。请不要使用真实的密码。',
-    lines: '识别出调用和端口的那些行（{{total}} 行）',
-    linesExplain: '其中的密码已经去掉。其余的源代码不会交出去。',
+    lines: '用于识别调用和端口的行（{{total}} 行）',
+    linesExplain: '其中的密码已经去掉。其余的源代码不会提交。',
     commands: '部署计划从 README、脚本和 .env 里读取的内容（{{total}} 行）',
-    commandsExplain: '其中的密码已被替换，清单里本来就有的除外。这些文件的其余内容不会交出去。',
+    commandsExplain: '其中的密码已被替换，清单里本来就有的除外。这些文件的其余内容不会提交。',
     referenced: '同时包含部署时用到的其他文件（{{total}} 个）',
     referencedExplain: '其中可能有密码。不包含的话，老师可能无法应用你的项目。',
   },
@@ -55,7 +55,7 @@ export default {
   editor: {
     explain: '在框里输入数字即可改分，清空则恢复自动评分。分数和评语会立即保存。',
     comment: '给学生的评语',
-    steps: '项目是怎样应用的',
+    steps: '项目的应用过程',
     close: '关闭这个项目',
   },
   summary: {

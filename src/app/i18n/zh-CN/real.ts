@@ -22,7 +22,7 @@ export default {
     copying: '正在复制到模拟器…',
     done: '已复制到模拟器：{{nodes}} 个节点，{{pods}} 个 Pod。',
     defaultNodes: '其中没有 Node，所以 Pod 被调度到三个默认节点上。建议使用 kubectl get nodes,all,pdb -A -o yaml。',
-    rescheduled: '有 {{count}} 个 Pod 因缺少所在节点而被重新调度。',
+    rescheduled: '有 {{count}} 个 Pod 因原节点缺失而被重新调度。',
     ignored: '未复制的资源类型：{{kinds}}。',
     invalid: '有 {{count}} 个无效对象未复制。第一个是 {{first}}',
     error: {

@@ -1,7 +1,7 @@
 export default {
   files: {
     manifests: '包含项目的清单（{{total}} 个文件）',
-    manifestsExplain: '它们会在编辑器中打开，Secret 也不例外。不论是否勾选，链接里都有你应用过的内容，以及识别出调用的那些行。',
+    manifestsExplain: '它们会在编辑器中打开，Secret 也不例外。不论是否勾选，链接里都有你应用过的内容，以及用于识别调用的行。',
     source: '包含源代码和配置（{{total}} 个文件）',
     sourceExplain: '其中可能有密码。不包含的话，读取过它们的命令在重放时可能得到不同的结果。构建总会带上 Dockerfile。',
   },
@@ -31,8 +31,8 @@ export default {
     newer: '{{name}} 是新版 Wheelhouse 保存的，请用新版打开。',
   },
   pictures: {
-    leftOut: '带上图片链接就太长了，所以链接里没有图片。保存为文件可以带上全部图片。',
-    long: '图片让链接长达 {{total}} 个字符，有些聊天和邮件软件会把它截断。发文件更稳妥。',
+    leftOut: '图片会让链接过长，所以链接里不含图片。保存为文件可以带上全部图片。',
+    long: '含图片的链接长达 {{total}} 个字符，有些聊天和邮件软件会把它截断。发文件更稳妥。',
     save: '保存为文件',
   },
   embed: {

@@ -5,7 +5,7 @@ title:
   zh-CN: 磁盘满了
 about:
   en: What a node does when its disk fills up, and how to stop one pod from affecting the others.
-  zh-CN: 节点的磁盘快满时会做什么，以及怎样不让一个 Pod 拖累其他 Pod。
+  zh-CN: 节点的磁盘快满时会发生什么，怎样避免一个 Pod 拖累其他 Pod。
 cluster:
   nodes: 3
 view: cluster
@@ -71,7 +71,7 @@ tasks:
 
   - ask:
       en: The disk has free space again, but a taint still keeps new pods off that node. Find the taint, and enter its key.
-      zh-CN: 磁盘已经腾出了空间，那个节点却还带着污点，不让新的 Pod 进来。找到这个污点，填入它的键。
+      zh-CN: 磁盘已经腾出了空间，那个节点却还带着污点，不接收新的 Pod。找到这个污点，填入它的键。
     hints:
       - text:
           en: '`describe` shows a node’s taints. The key is the part before the colon.'
@@ -135,7 +135,7 @@ tasks:
               zh-CN: 写入失败，提示设备空间不足
             because:
               en: The volume is only a directory on the node’s disk, and not a file system of that size.
-              zh-CN: 这个卷只是节点磁盘上的一个目录，并不是那么大的一个文件系统。
+              zh-CN: 这个卷只是节点磁盘上的一个目录，并不是固定大小的文件系统。
           - text:
               en: It is written, and the pod is evicted
               zh-CN: 写入成功，Pod 被驱逐

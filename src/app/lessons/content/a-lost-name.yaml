@@ -5,7 +5,7 @@ title:
   zh-CN: 解析不了的域名
 about:
   en: DNS is broken. Follow a query from the pod that sends it to the server that should answer it.
-  zh-CN: DNS 坏了。从发出查询的 Pod 开始，一路排查到本该应答的服务器。
+  zh-CN: DNS 坏了。从发出查询的 Pod 开始，一路排查到本该响应的服务器。
 cluster:
   nodes: 3
   addons: [metrics-server, cloud-controller-manager, kube-proxy]
@@ -262,7 +262,7 @@ tasks:
     predict:
       - ask:
           en: The shop’s pod is ready, but no name in the cluster resolves. You are about to request the shop’s Service by its cluster IP. What will happen?
-          zh-CN: 商店的 Pod 已经就绪，但集群里的域名全都解析不了。接下来你要直接用集群 IP 请求商店的 Service。结果会怎样？
+          zh-CN: 网店的 Pod 已经就绪，但集群里的域名全都解析不了。接下来你要直接用集群 IP 访问网店的 Service。结果会怎样？
         options:
           - text:
               en: It fails, as a Service finds its pods by DNS
@@ -272,13 +272,13 @@ tasks:
               zh-CN: kube-proxy 是从 EndpointSlice 得到 Pod 地址的。DNS 只负责把名字变成集群 IP。
           - text:
               en: It fails, as no machine has that address
-              zh-CN: 失败，因为没有哪台机器是这个地址
+              zh-CN: 失败，因为没有机器使用这个地址
             because:
               en: None has it, but every node’s rules rewrite it to a pod’s address. A request by name goes the same way.
               zh-CN: 确实没有，但每个节点上的规则都会把它改写成 Pod 的地址。用名字访问，走的也是这条路。
           - text:
               en: The shop answers
-              zh-CN: 商店正常应答
+              zh-CN: 网店正常响应
             right: true
             because:
               en: The request skips one step only, the look-up of the name. That makes it a good test.
@@ -292,7 +292,7 @@ tasks:
       - when: { ran: { command: 'wget.*10\.244\.' } }
         text:
           en: An address in `10.244.` belongs to a pod, so a request to it bypasses the Service. Use the Service’s cluster IP.
-          zh-CN: '`10.244.` 开头的是 Pod 的地址，请求它就绕过了 Service。请改用 Service 的集群 IP。'
+          zh-CN: '`10.244.` 开头的是 Pod 的地址，访问它就绕过了 Service。请改用 Service 的集群 IP。'
       - text:
           en: '`$ kubectl get service shop` shows the address.'
           zh-CN: '`$ kubectl get service shop` 会显示这个地址。'
@@ -301,7 +301,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec customer -- wget -qO- http://10.96.0.80`
     wanted:
       en: A request to the cluster IP that arrives at a shop pod.
-      zh-CN: 发往集群 IP 的请求到达商店的某个 Pod。
+      zh-CN: 发往集群 IP 的请求到达网店的某个 Pod。
     goal:
       - output: { of: kubectl logs -l app=shop --tail=-1, contains: 'GET / ' }
       - ran: { command: 'wget.*10\.96\.0\.80' }
@@ -311,7 +311,7 @@ tasks:
           - run: kubectl exec deploy/shop -- sh -c 'curl -s $(hostname -i)'
     learned:
       en: 'The shop answers. A request to a cluster IP needs no DNS: if it gets through while the name fails, then the pods, the Service and the network work, and only name resolution is broken.'
-      zh-CN: 商店有响应。访问集群 IP 不需要 DNS：如果用地址能通、用名字不通，就说明 Pod、Service 和网络都正常，坏的只是域名解析。
+      zh-CN: 网店有响应。访问集群 IP 不需要 DNS：如果用地址能通、用名字不通，就说明 Pod、Service 和网络都正常，坏的只是域名解析。
 
   - ask:
       en: The customer’s `/etc/resolv.conf` has the address of its DNS server. Which Service, in any namespace, has that address? Enter its name.
@@ -326,7 +326,7 @@ tasks:
           zh-CN: 在 `$ kubectl get services -A` 的输出里找这个地址。
     wanted:
       en: In the answer box, the name of the Service with the DNS server’s address.
-      zh-CN: 在答案框里填入拥有 DNS 服务器地址的 Service 的名字。
+      zh-CN: 在答案框里填入 DNS 服务器地址对应的 Service 的名字。
     goal:
       answer: { is: [kube-dns, kube-system/kube-dns, kube-dns.kube-system] }
     learned:
@@ -343,7 +343,7 @@ tasks:
           zh-CN: '`$ kubectl get pods -n kube-system` 会列出它们。程序崩溃之前，通常会在日志里说明原因。'
       - text:
           en: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` names a word in the Corefile. It should be `forward`.'
-          zh-CN: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` 会指出 Corefile 里的一个词，它应该是 `forward`。'
+          zh-CN: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` 会指出 Corefile 里写错的词，应改为 `forward`。'
     wanted:
       en: A corrected `coredns.yaml`, applied to the cluster.
       zh-CN: 改正后的 `coredns.yaml` 已应用到集群。
@@ -378,7 +378,7 @@ tasks:
       run: kubectl rollout restart deployment coredns -n kube-system
     learned:
       en: 'The customer is buying again, and needed no change. See the look-up work: `kubectl exec customer -- wget -qO- http://shop`'
-      zh-CN: 顾客又能买到东西了，它自己什么都不用改。看看域名解析的过程：`kubectl exec customer -- wget -qO- http://shop`
+      zh-CN: 顾客什么都没改，就又能买到东西了。看看域名解析的过程：`kubectl exec customer -- wget -qO- http://shop`
 
 debrief:
   en: If the address works and the name does not, the fault is in DNS. Follow the query from `resolv.conf` to the Service, its pods and their logs.

@@ -56,7 +56,7 @@ setup:
 tasks:
   - ask:
       en: Three shop pods have the label `app=shop`. `service.yaml` gives them one name, but does not yet say which pods it means. Add `spec.selector`, with that label directly inside it, and apply the file.
-      zh-CN: 商店的三个 Pod 都带有标签 `app=shop`。`service.yaml` 要给它们起一个共同的名字，但还没写明是哪些 Pod。加上 `spec.selector`，在它下面直接写这个标签，然后应用。
+      zh-CN: 网店的三个 Pod 都带有标签 `app=shop`。`service.yaml` 要给它们起一个共同的名字，但还没写明是哪些 Pod。加上 `spec.selector`，在它下面直接写这个标签，然后应用。
     hints:
       - text:
           en: A Service’s `selector` takes the labels directly, without `matchLabels`.
@@ -93,7 +93,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec customer -- wget -qO- http://shop`
     wanted:
       en: A `wget` from `customer` to the name `shop`, which arrives at a shop pod.
-      zh-CN: 从 `customer` 用 `wget` 按名字访问 `shop`，请求到达商店的 Pod。
+      zh-CN: 在 `customer` 里用 `wget` 按名字访问 `shop`，请求到达网店的 Pod。
     goal:
       - output: { of: kubectl logs -l app=shop --tail=-1, contains: 'GET / ' }
       - ran: { command: 'wget.*shop' }
@@ -109,15 +109,15 @@ tasks:
 
   - ask:
       en: 'Close the shop for the night: scale the Deployment `shop` to zero. When its pods are gone, send the customer’s request again.'
-      zh-CN: 商店打烊了：把 Deployment `shop` 缩容到零。等 Pod 都消失后，让顾客再访问一次。
+      zh-CN: 网店打烊了：把 Deployment `shop` 缩容到零。等 Pod 都消失后，让顾客再访问一次。
     predict:
       - ask:
           en: You will scale the shop to zero pods, and the customer will call `http://shop` again. What happens to that request?
-          zh-CN: 接下来你要把商店缩容到零个 Pod，再让顾客访问 `http://shop`。这个请求会怎样？
+          zh-CN: 接下来你要把网店缩容到零个 Pod，再让顾客访问 `http://shop`。这个请求会怎样？
         options:
           - text:
               en: DNS no longer knows the name
-              zh-CN: DNS 不再认得这个名字
+              zh-CN: DNS 解析不了这个名字
             because:
               en: The DNS record belongs to the Service, not to its pods. The error still names the cluster IP.
               zh-CN: DNS 记录属于 Service，与 Pod 无关。报错里仍然写着集群 IP。
@@ -168,11 +168,11 @@ tasks:
     solution: *close
     learned:
       en: The name and the cluster IP last as long as the Service does. Only its list of endpoints is empty.
-      zh-CN: 只要 Service 还在，名字和集群 IP 就都在，空了的只是端点列表。
+      zh-CN: 只要 Service 还在，名字和集群 IP 就都在，只是端点列表空了。
 
   - ask:
       en: Reopen the shop with several pods, such as three. Then press **Send visitors** on the Service’s card, and follow the dots.
-      zh-CN: 商店重新开张：扩容到多个 Pod（比如三个），再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
+      zh-CN: 网店重新开张：扩容到多个 Pod（比如三个），再点击 Service 卡片上的**发送访客流量**，看看圆点去了哪里。
     view: apps
     hints:
       - when: { objects: { kind: deployment, name: shop, where: { spec.replicas: { max: 1 } } } }

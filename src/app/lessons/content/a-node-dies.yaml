@@ -85,7 +85,7 @@ tasks:
           zh-CN: 它已经在别的节点上重启了
         because:
           en: A pod never changes its node. A replacement would be a new pod, with a new name.
-          zh-CN: Pod 从不换节点。替补会是一个新的 Pod，名字也不一样。
+          zh-CN: Pod 从不换节点。补建的是一个新 Pod，名字也不一样。
     experiment:
       actions:
         - run: kubectl get pods --field-selector spec.nodeName=node-2
@@ -131,7 +131,7 @@ tasks:
             right: true
             because:
               en: The ReplicaSet counts three pods, and does not care where they run.
-              zh-CN: ReplicaSet 数到三个 Pod 就够了，并不关心它们在哪里。
+              zh-CN: ReplicaSet 只要求凑够三个 Pod，并不关心它们在哪里。
           - text:
               en: Its old pod, restarted
               zh-CN: 原来那个 Pod，重新启动
@@ -164,7 +164,7 @@ tasks:
           zh-CN: 在视图中数一数，或者输入 `$ kubectl get pods -o wide`
     wanted:
       en: node-2 Ready, and in the answer box the number of web pods on it.
-      zh-CN: node-2 已 Ready，并在答案框里填入它上面 web 的 Pod 数。
+      zh-CN: node-2 恢复 Ready 后，在答案框里填入它上面 web 的 Pod 数。
     steps:
       - text:
           en: Power on node-2
@@ -188,5 +188,5 @@ debrief:
   zh-CN: 节点宕机约 50 秒后集群才会察觉，再过五分钟才替换它上面的 Pod。节点恢复后，这些 Pod 不会搬回去。
 ability:
   en: Say what happens to the pods of a failed node, and when.
-  zh-CN: 说出节点故障后，上面的 Pod 何时会发生什么。
+  zh-CN: 说出节点故障后，上面的 Pod 各阶段会怎样。
 docs: /docs/concepts/architecture/nodes/

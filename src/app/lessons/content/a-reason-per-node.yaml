@@ -90,7 +90,7 @@ tasks:
       - run: kubectl describe pods -l app=telescope
     learned:
       en: 'The message, which begins with “0/3 nodes”, is a tally: each node is counted under the first reason that rules it out. It does not say which node has which.'
-      zh-CN: 这条以“0/3 nodes”开头的消息是一份统计：每个节点都计入排除它的第一条理由。至于哪个节点对应哪条，它并不说明。
+      zh-CN: 这条以“0/3 nodes”开头的消息是一份统计：每个节点只按第一条排除理由计数。至于哪个节点对应哪条，消息里没有说。
 
   - ask:
       en: One of the three obstacles was left behind by a cleaning that finished long ago. Find the node that has it, and remove it.

@@ -5,7 +5,7 @@ title:
   zh-CN: 一个请求的处理过程
 about:
   en: What the API server checks before it stores anything.
-  zh-CN: API 服务器在存储任何东西之前，会先检查些什么。
+  zh-CN: API 服务器在存储对象之前，会先检查些什么。
 cluster:
   nodes: 1
 view: flow
@@ -28,7 +28,7 @@ files:
 tasks:
   - ask:
       en: 'Store something small, a ConfigMap with one setting, and watch the stages in the API server light up: `kubectl create configmap greeting --from-literal=WORD=hello`'
-      zh-CN: 存一个小对象：只有一项配置的 ConfigMap。看 API 服务器里的各个阶段依次亮起：`kubectl create configmap greeting --from-literal=WORD=hello`
+      zh-CN: 创建一个小对象：只有一项配置的 ConfigMap。看 API 服务器里的各个阶段依次亮起：`kubectl create configmap greeting --from-literal=WORD=hello`
     wanted:
       en: A ConfigMap named `greeting`.
       zh-CN: 一个名为 `greeting` 的 ConfigMap。
@@ -105,7 +105,7 @@ tasks:
     predict:
       - ask:
           en: You are about to send another pod with an invalid name, this time as alice, a user who has no permissions. What will the API server answer?
-          zh-CN: 接下来你要再提交一个名称无效的 Pod，这次的身份是没有任何权限的用户 alice。API 服务器会怎么回答？
+          zh-CN: 接下来你要再提交一个名称无效的 Pod，这次的身份是没有任何权限的用户 alice。API 服务器会返回什么？
         options:
           - text:
               en: The name is invalid
@@ -148,7 +148,7 @@ tasks:
       - actions: { run: kubectl run greeter-2 --image=nginx:1.27 --as=alice }
     learned:
       en: Authorization comes before admission, so the answer is 403 Forbidden, whatever the pod contains.
-      zh-CN: 鉴权在准入之前，所以不管 Pod 里写了什么，回答都是 403 Forbidden。
+      zh-CN: 鉴权在准入之前，所以不管 Pod 里写了什么，返回的都是 403 Forbidden。
 
 debrief:
   en: A write passes authentication, authorization and admission, in that order, before it is stored. The first stage that refuses ends the request, and no other component hears of it.

@@ -139,7 +139,7 @@ setup:
 tasks:
   - ask:
       en: 'Two versions of a shop are running and a Gateway API controller is installed, but no traffic can get in yet. `gateway.yaml` defines an entry point: apply it and wait for its address.'
-      zh-CN: 商店同时运行着两个版本，Gateway API 的控制器也已装好，但流量还进不来。`gateway.yaml` 定义了一个入口：应用它，等地址出现。
+      zh-CN: 网店同时运行着两个版本，Gateway API 的控制器也已装好，但流量还进不来。`gateway.yaml` 定义了一个入口：应用它，等地址出现。
     wanted:
       en: A Gateway `web` that has an address.
       zh-CN: 名为 `web` 的 Gateway 已有地址。
@@ -167,7 +167,7 @@ tasks:
           zh-CN: '把 `TODO` 改成 `web` 并应用。然后点击地址，或者输入 `$ curl http://203.0.113.2`'
     wanted:
       en: 'The shop’s page from the Gateway’s address, in the browser or with `curl`.'
-      zh-CN: '用浏览器或 `curl` 从 Gateway 的地址取到商店的页面。'
+      zh-CN: '用浏览器或 `curl` 通过 Gateway 的地址访问网店的页面。'
     steps:
       - text:
           en: Apply a route that names the Gateway
@@ -176,7 +176,7 @@ tasks:
           objects: { kind: httproute, where: { 'spec.parentRefs[*].name': web } }
       - text:
           en: 'Get the page from the Gateway’s address'
-          zh-CN: '从 Gateway 的地址取到页面'
+          zh-CN: '通过 Gateway 的地址访问页面'
         entries: [1]
     goal:
       any:
@@ -191,7 +191,7 @@ tasks:
       - [*attach, { visit: 'http://203.0.113.2/' }]
     learned:
       en: An HTTPRoute belongs to the team that runs the shop. It asks to attach to a Gateway, and the Gateway decides which routes can.
-      zh-CN: HTTPRoute 归负责商店的团队管理。它申请关联到某个 Gateway，接不接受则由 Gateway 决定。
+      zh-CN: HTTPRoute 由网店团队管理。它申请关联到某个 Gateway，接不接受则由 Gateway 决定。
 
   - ask:
       en: All requests go to version 1. In `route.yaml`, give `shop-v1` the weight 3 and `shop-v2` the weight 1, and apply it.

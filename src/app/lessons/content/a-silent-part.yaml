@@ -43,7 +43,7 @@ setup:
 tasks:
   - ask:
       en: 'Something is wrong with this cluster, but users notice nothing: the three web servers still respond. Scale `web` to five, and see how far the change gets.'
-      zh-CN: 这个集群出了问题，用户却毫无察觉：三个 Web 服务器照常应答。把 `web` 扩容到五个，看看能走到哪一步。
+      zh-CN: 这个集群出了问题，用户却毫无察觉：三个 Web 服务器照常响应。把 `web` 扩容到五个，看看能走到哪一步。
     predict:
       - before: noScheduler
         ask:
@@ -85,7 +85,7 @@ tasks:
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
     wanted:
       en: Five replicas of `web`, before anything is repaired.
-      zh-CN: 在修复任何东西之前，把 `web` 的副本数改成五。
+      zh-CN: 先不做任何修复，把 `web` 的副本数改成五。
     clues:
       objects: { kind: deployment, name: web, where: { spec.replicas: 5 } }
     goal:
@@ -118,5 +118,5 @@ debrief:
   zh-CN: 出了故障的组件不会报告任何事，运行中的 Pod 也不受影响。做一次变更，看看流程停在了哪一步。
 ability:
   en: Find a failed component from the step that does not happen.
-  zh-CN: 根据没有发生的那一步，找出故障的组件。
+  zh-CN: 根据流程停在哪一步，找出故障的组件。
 docs: /docs/tasks/debug/debug-cluster/

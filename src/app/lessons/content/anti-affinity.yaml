@@ -100,7 +100,7 @@ tasks:
       apply: anti-affinity.yaml
     learned:
       en: The rule rejects every node that already runs a pod labelled `app=web`. With one replica on each node, a node failure can take down only one.
-      zh-CN: 凡是已经运行着 `app=web` Pod 的节点，都会被这条规则拒绝。每个节点只放一个副本，一个节点故障就最多损失一个。
+      zh-CN: 凡是已经运行着 `app=web` Pod 的节点，都会被这条规则排除。每个节点只放一个副本，坏一个节点最多损失一个副本。
 
   - ask:
       en: Add a fourth replica, `web-4`, with the same rule.
@@ -128,7 +128,7 @@ tasks:
     predict:
       - ask:
           en: Each node now runs one web pod, and has room for more. You will add a fourth with the same anti-affinity. Where does it end up?
-          zh-CN: 现在每个节点上都有一个 web Pod，也都还有空间。接下来你要加上第四个，反亲和性规则不变。它最后会在哪里？
+          zh-CN: 现在每个节点上都有一个 web Pod，资源也都有富余。接下来你要加上第四个，反亲和性规则不变。它最后会在哪里？
         options:
           - text:
               en: node-1, next to `web-1`
@@ -136,7 +136,7 @@ tasks:
             at: nodes//node-1
             because:
               en: The scheduler never relaxes a required rule, even if no other node is left.
-              zh-CN: 即使没有别的节点可选，调度器也不会放宽必需的规则。
+              zh-CN: 即使没有别的节点可选，调度器也不会放宽硬性规则。
           - text:
               en: node-2, in place of `web-3`
               zh-CN: node-2，顶替原来的 `web-3`
@@ -155,7 +155,7 @@ tasks:
         experiment: { actions: *fourth, goal: *waits }
     learned:
       en: '`web-4` stays Pending. Required anti-affinity by hostname lets no more replicas run than there are nodes.'
-      zh-CN: '`web-4` 一直 Pending。按主机名设置必需的反亲和性后，能运行的副本不会多于节点数。'
+      zh-CN: '`web-4` 一直 Pending。按主机名设置硬性反亲和性后，能运行的副本不会多于节点数。'
 
   - ask:
       en: Free a node for `web-4`, by deleting one of the running web pods, such as the one on node-1.
@@ -163,7 +163,7 @@ tasks:
     view: { name: scheduling, select: pods/default/web-4 }
     wanted:
       en: One of the other web pods deleted, and a node for `web-4`.
-      zh-CN: 删除另外三个 web Pod 中的一个，让 `web-4` 得到节点。
+      zh-CN: 删除另外三个 web Pod 中的一个，让 `web-4` 分到节点。
     goal:
       - &placed
         objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } }
@@ -172,13 +172,13 @@ tasks:
       - when: *placed
         text:
           en: '`web-4` got a node in another way. This task asks you to delete `web-1`, `web-2` or `web-3`.'
-          zh-CN: '`web-4` 是用别的办法得到节点的。这个任务要求删除 `web-1`、`web-2` 或 `web-3`。'
+          zh-CN: '`web-4` 是靠别的办法分到节点的。这个任务要求删除 `web-1`、`web-2` 或 `web-3`。'
       - when:
           - objects: { kind: pod, name: batch, count: 0 }
           - objects: { kind: pods, selector: app=web, count: 4 }
         text:
           en: '`web-4` does not lack room. The pods with `app=web` keep it out, and `batch` was not one of them.'
-          zh-CN: '`web-4` 缺的不是空间。挡住它的是带 `app=web` 标签的 Pod，而 `batch` 没有这个标签。'
+          zh-CN: '`web-4` 缺的不是资源。挡住它的是带 `app=web` 标签的 Pod，而 `batch` 没有这个标签。'
       - text:
           en: '`$ kubectl get pods -o wide` shows each pod’s node.'
           zh-CN: '`$ kubectl get pods -o wide` 会显示每个 Pod 所在的节点。'
@@ -191,11 +191,11 @@ tasks:
       - actions: { fault: { type: nodeAdd, node: { name: node-4 } } }
     learned:
       en: The scheduler retries once the pod is gone. To let replicas share a node when they must, use preferred anti-affinity.
-      zh-CN: 旧 Pod 一消失，调度器就会重试。如果允许副本在必要时共用节点，可以改用偏好的反亲和性。
+      zh-CN: 旧 Pod 一消失，调度器就会重试。如果允许副本在必要时共用节点，可以改用偏好规则。
 
 debrief:
   en: Anti-affinity keeps replicas apart, so that one failure takes only one of them. If it is required, the replicas beyond the number of nodes stay Pending.
-  zh-CN: 反亲和性把副本分开，一次故障只会影响其中一个。如果规则是必需的，超出节点数的副本会一直 Pending。
+  zh-CN: 反亲和性把副本分开，一次故障只会影响其中一个。如果是硬性规则，超出节点数的副本会一直 Pending。
 ability:
   en: Keep replicas on different nodes.
   zh-CN: 让副本分散在不同的节点上。

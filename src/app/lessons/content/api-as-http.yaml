@@ -54,7 +54,7 @@ tasks:
 
   - ask:
       en: The method says what to do. Change `replicas` in the body to **3**, and send this PATCH. Then read `status` in the response.
-      zh-CN: 方法决定做什么。把请求体中的 `replicas` 改成 **3**，发送这个 PATCH，再看看响应里的 `status`。
+      zh-CN: 请求方法决定操作。把请求体中的 `replicas` 改成 **3**，发送这个 PATCH，再看看响应里的 `status`。
     view:
       name: flow
       request: { method: PATCH, url: /apis/apps/v1/namespaces/default/deployments/web, body: '{ "spec": { "replicas": 1 } }' }
@@ -69,7 +69,7 @@ tasks:
             right: true
             because:
               en: 200 OK means that the change is stored, not that it has been carried out.
-              zh-CN: 200 OK 只表示修改已经存下，不表示已经完成。
+              zh-CN: 200 OK 只表示修改已经保存，不表示已经完成。
           - text:
               en: Three, once they have started
               zh-CN: 三个，等它们启动后才响应
@@ -117,7 +117,7 @@ tasks:
       - when: { answer: { is: 401 } }
         text:
           en: 401 would mean that the server does not know who alice is. It does.
-          zh-CN: 401 表示服务器不知道 alice 是谁，但它是知道的。
+          zh-CN: 401 表示服务器不知道 alice 是谁，但服务器认得她。
       - text:
           en: It is the number with three digits at the start of the response, before `Forbidden`.
           zh-CN: 就是响应开头、`Forbidden` 前面的那个三位数。
@@ -228,7 +228,7 @@ tasks:
       answer: { is: [API server, the API server, apiserver, api-server, kube-apiserver, API 服务器, API服务器] }
     learned:
       en: Controllers watch over HTTP, like any other client, and so pass the same checks as your requests.
-      zh-CN: 控制器和其他客户端一样通过 HTTP 监视对象，因此也要接受和你的请求一样的检查。
+      zh-CN: 控制器和其他客户端一样通过 HTTP 监视对象，所以你的请求要过的检查，它也要过。
 
 debrief:
   en: An object is a JSON document at a URL. Every request is authenticated and authorized, and every write is admitted before it is stored.

@@ -105,7 +105,7 @@ tasks:
         options:
           - text:
               en: It stops, and is gone for good
-              zh-CN: 停止，不再回来
+              zh-CN: 停止，不再启动
             because:
               en: That is true of a pod that was created through the API. This one was not.
               zh-CN: 通过 API 创建的 Pod 才会这样，而这个不是。
@@ -114,7 +114,7 @@ tasks:
               zh-CN: 停止，再启动一个新的
             because:
               en: It can look like a restart, because the pod’s age starts again. But only the API object is new.
-              zh-CN: Pod 的存在时间重新计起，看上去像是重启了。其实只有 API 对象是新的。
+              zh-CN: Pod 的存在时间从头算起，看上去像是重启了。其实只有 API 对象是新的。
           - text:
               en: It keeps running
               zh-CN: 继续运行
@@ -191,7 +191,7 @@ tasks:
           - run: ssh node-2 mv /tmp/hello.yaml /etc/kubernetes/manifests/hello.yaml
     learned:
       en: The kubelet stopped the container and then deleted the mirror pod. For a static pod, the source of truth is the file, not etcd.
-      zh-CN: kubelet 结束了容器，再从 API 里撤走镜像 Pod。对静态 Pod 来说，说了算的是文件，不是 etcd。
+      zh-CN: kubelet 停止了容器，再从 API 里删除镜像 Pod。对静态 Pod 来说，说了算的是文件，不是 etcd。
 
 debrief:
   en: The kubelet is a service on the machine, and drives the container runtime through the CRI. It runs the pods that the API server assigns to it, and static pods from files.

@@ -87,7 +87,7 @@ tasks:
       zh-CN: 这个调度器按 MostAllocated 打分。node-1 是空的，node-2 已用了一半。应用 `bin-packing.yaml`，然后观察这次决策。
     wanted:
       en: The pod `web` scheduled, with the file and the nodes unchanged.
-      zh-CN: 在文件和节点都不改动的情况下，Pod `web` 完成调度。
+      zh-CN: 不改动文件和节点，让 Pod `web` 完成调度。
     goal:
       objects: { kind: pod, name: web, where: { spec.nodeName: node-2 } }
     solution:
@@ -132,7 +132,7 @@ tasks:
             at: nodes//node-1
             because:
               en: It has the most room, but MostAllocated gives an empty node the lowest score.
-              zh-CN: 它的空间最大，但 MostAllocated 给空节点的分数最低。
+              zh-CN: 它剩余资源最多，但 MostAllocated 给空节点的分数最低。
           - text: node-2
             at: nodes//node-2
             because:

@@ -35,7 +35,7 @@ files:
 tasks:
   - ask:
       en: 'In this Dockerfile, `ENV` sets a variable, `ADD` copies a file, and `EXPOSE` is a note. In line 2, replace `Your words here` with your own greeting. Then build from this folder, the final dot: `docker build -t student/hello:v1 .`'
-      zh-CN: 这份 Dockerfile 制作的镜像里有一个网页。`ENV` 设置变量，`ADD` 复制文件，`EXPOSE` 只是一句备注。把第 2 行的 `Your words here` 换成你自己的一句问候，中文也可以。然后构建镜像，末尾的点表示当前文件夹：`docker build -t student/hello:v1 .`
+      zh-CN: 这份 Dockerfile 制作的镜像里有一个网页。`ENV` 设置变量，`ADD` 复制文件，`EXPOSE` 只是一句备注。把第 2 行的 `Your words here` 换成你自己的欢迎语，中文也可以。然后构建镜像，末尾的点表示当前文件夹：`docker build -t student/hello:v1 .`
     hints:
       - when: { ran: { command: build, output: { contains: requires 1 argument } } }
         text:
@@ -44,7 +44,7 @@ tasks:
       - when: { ran: { command: build, output: { contains: 'Dockerfile:2' } } }
         text:
           en: Docker could not read line 2. Keep `ENV GREETING=`, and put your words between two straight quotes, `"`.
-          zh-CN: Docker 读不懂第 2 行。`ENV GREETING=` 要保留，你写的话要放在一对英文引号 `"` 里。
+          zh-CN: Docker 读不懂第 2 行。`ENV GREETING=` 要保留，欢迎语要放在一对英文引号 `"` 里。
       - when: &unchanged
           output: { of: 'docker image inspect student/hello:v1', contains: GREETING=Your words here }
         text:
@@ -52,10 +52,10 @@ tasks:
           zh-CN: 这个镜像里还是 `Your words here`。在 Dockerfile 里改掉这几个词，再构建一次。
       - text:
           en: 'Only the words between the quotes differ, as in `ENV GREETING="Hello from Li Hua"`.'
-          zh-CN: 不同的只是引号里面的文字，两边的英文引号要保留，例如 `ENV GREETING="你好，我是李华"`。
+          zh-CN: 只改引号里面的文字，两边的英文引号要保留，例如 `ENV GREETING="你好，我是李华"`。
     wanted:
       en: An image named exactly `student/hello:v1`, with your own words in `GREETING`.
-      zh-CN: 一个名字正好是 `student/hello:v1` 的镜像，其中 `GREETING` 是你自己写的话。
+      zh-CN: 一个名字正好是 `student/hello:v1` 的镜像，其中 `GREETING` 是你写的欢迎语。
     goal:
       - output: { of: 'docker image inspect student/hello:v1', matches: '"GREETING=[^"]' }
       - not: *unchanged
@@ -76,11 +76,11 @@ tasks:
           - run: docker build -t student/hello:v1 .
     learned:
       en: 'Docker started FROM a small image, stored your greeting, and added two files. Each instruction that changes files makes a layer: `docker history student/hello:v1`'
-      zh-CN: Docker 以一个小镜像为基础（FROM），记下你的问候，再加入两个文件。每条改动文件的指令产生一层：`docker history student/hello:v1`
+      zh-CN: Docker 以一个小镜像为基础（FROM），记下你的欢迎语，再加入两个文件。每条改动文件的指令产生一层：`docker history student/hello:v1`
 
   - ask:
       en: 'Run the image with Docker. `-p` leads the machine’s port 8080 to the container’s port 80. Type `$ docker run -d -p 8080:80 student/hello:v1` and then open your page: `open http://localhost:8080`'
-      zh-CN: 用 Docker 运行这个镜像，`-p` 把机器的 8080 端口接到容器的 80 端口。输入 `$ docker run -d -p 8080:80 student/hello:v1`，然后打开你的页面：`open http://localhost:8080`
+      zh-CN: 用 Docker 运行这个镜像，`-p` 把机器的 8080 端口映射到容器的 80 端口。输入 `$ docker run -d -p 8080:80 student/hello:v1`，然后打开你的页面：`open http://localhost:8080`
     view: cluster
     hints:
       - text:
@@ -88,7 +88,7 @@ tasks:
           zh-CN: '在终端里输入这条命令。选项要写在镜像名前面，`-p` 的冒号前面是机器的端口。'
     wanted:
       en: 'The container’s page from port 8080, in the browser or with `curl`.'
-      zh-CN: '用浏览器或 `curl` 从 8080 端口取到容器的页面。'
+      zh-CN: '用浏览器或 `curl` 通过 8080 端口访问容器的页面。'
     steps:
       - text:
           en: Run the image, with port 8080
@@ -97,7 +97,7 @@ tasks:
           output: { of: 'docker ps', matches: 'student/hello.*:8080->80/' }
       - text:
           en: Request its page
-          zh-CN: 请求它的页面
+          zh-CN: 访问它的页面
         entries: [1]
     goal:
       any:
@@ -111,7 +111,7 @@ tasks:
         - visit: http://localhost:8080/
     learned:
       en: That is your greeting. The Dockerfile’s last line, ENTRYPOINT, starts `start.sh`, which wrote it into the page. Here, localhost means node-1, where Docker runs. To get the same page as text, type `$ curl localhost:8080`
-      zh-CN: 页面上正是你的问候。Dockerfile 最后一行的 ENTRYPOINT 启动了 `start.sh`，是它把问候写进了网页。这里的 localhost 指运行 Docker 的 node-1。想以文本形式取到同一个页面，可以输入 `$ curl localhost:8080`
+      zh-CN: 页面上正是你的欢迎语。Dockerfile 最后一行的 ENTRYPOINT 启动了 `start.sh`，是它把欢迎语写进了网页。这里的 localhost 指运行 Docker 的 node-1。想以文本形式查看这个页面，可以输入 `$ curl localhost:8080`
 
   - ask:
       en: 'Add a comment to the end of `start.sh`: a new line such as `# my change`. Then build a second version: `$ docker build -t student/hello:v2 .`'
@@ -164,7 +164,7 @@ tasks:
           zh-CN: 这个镜像里的 `start.sh` 和第一版一样，所以那一层也被复用了。给这个文件加一条注释，再构建一次。
       - text:
           en: A line that begins with `#` is a comment. It does nothing, but it makes the file differ.
-          zh-CN: 以 `#` 开头的行是注释。它不起任何作用，但文件因此变得不同了。
+          zh-CN: 以 `#` 开头的行是注释。它不起任何作用，但文件的内容变了。
     wanted:
       en: An image named `student/hello:v2`, with a changed `start.sh` in it.
       zh-CN: 一个名为 `student/hello:v2` 的镜像，其中的 `start.sh` 有改动。
@@ -182,7 +182,7 @@ tasks:
           - run: docker tag student/hello:v1 student/hello:v2
     learned:
       en: Each of your layers that Docker reused says CACHED in the output. From the first changed file on, it builds again. So put what changes often at the end of a Dockerfile.
-      zh-CN: 你自己的层如果被复用，在输出里标着 CACHED。从第一个有改动的文件起，后面的层都要重建。所以经常变的内容要放在 Dockerfile 的最后。
+      zh-CN: 你添加的层如果被复用，输出里会标上 CACHED。从第一个有改动的文件起，后面的层都要重建。所以经常变的内容要放在 Dockerfile 的最后。
 
   - ask:
       en: 'This command makes a Deployment without a file: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`. If the pull fails, the node waits and retries (a **back-off**), and the pod shows **ImagePullBackOff**.'
@@ -261,7 +261,7 @@ tasks:
           - run: kubectl set image deployment hello hello=nginx:1.27
     learned:
       en: Each node pulled the layers that it lacked, and now runs the image that you built, with your greeting in it.
-      zh-CN: 每个节点拉取了自己缺少的层，现在运行的都是你构建的镜像，里面带着你的问候。
+      zh-CN: 每个节点拉取了自己缺少的层，现在运行的都是你构建的镜像，里面带着你的欢迎语。
 
 debrief:
   en: Build, push, run is how every application reaches a cluster. The nodes get an image only from a registry, so push it before you ask for pods.

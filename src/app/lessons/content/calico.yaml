@@ -97,7 +97,7 @@ tasks:
             right: true
             because:
               en: The pod’s cable has only one other end, so any address will do. Calico gives every pod the same one.
-              zh-CN: Pod 的虚拟网线只通向一个地方，所以网关写什么地址都行。Calico 给所有 Pod 的都是同一个。
+              zh-CN: Pod 的虚拟网线只连着一个地方，所以网关写什么地址都行。Calico 给所有 Pod 的都是同一个。
           - text:
               en: That of the node’s eth0
               zh-CN: 节点上 eth0 的地址
@@ -131,7 +131,7 @@ tasks:
       run: kubectl exec client -- ip route
     learned:
       en: 'The node answers for 169.254.1.1, although none of its devices has that address. `ssh node-1 ip route` shows a route for each local pod, and those learned from other nodes by BGP.'
-      zh-CN: 没有哪个设备的地址是 169.254.1.1，是节点替它应答的。`ssh node-1 ip route` 会显示每个本地 Pod 的路由，以及通过 BGP 从其他节点学到的路由。
+      zh-CN: 没有哪个设备的地址是 169.254.1.1，是节点在代为响应。`ssh node-1 ip route` 会显示每个本地 Pod 的路由，以及通过 BGP 从其他节点学到的路由。
 
   - ask:
       en: Complete `deny.yaml`, so that pods with the label `app=web` accept no connection. Apply it, and send the request again.
@@ -147,11 +147,11 @@ tasks:
       - *type
     wanted:
       en: A NetworkPolicy for `app=web`, and then a `wget` that it blocks.
-      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行一次 `wget`，被它拦下。
+      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再运行 `wget`，请求被拦下。
     steps:
       - text:
           en: Apply a policy for the pods of `web`
-          zh-CN: 应用针对 `web` 的 Pod 的策略
+          zh-CN: 应用策略，选中 `web` 的 Pod
         entries: [1, 3]
       - text:
           en: Send the request again

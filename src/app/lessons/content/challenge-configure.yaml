@@ -25,7 +25,7 @@ setup:
 tasks:
   - ask:
       en: Run `nginxinc/nginx-unprivileged:1.27`, which serves `/usr/share/nginx/html` and writes to `/tmp`. The ConfigMap and the Secret exist already.
-      zh-CN: 运行 `nginxinc/nginx-unprivileged:1.27`。它把 `/usr/share/nginx/html` 作为网页目录，并且要写 `/tmp`。ConfigMap 和 Secret 已经建好。
+      zh-CN: 运行 `nginxinc/nginx-unprivileged:1.27`。它把 `/usr/share/nginx/html` 作为网页目录，还需要写入 `/tmp`。ConfigMap 和 Secret 已经建好。
     checklist:
       - text:
           en: The pods of Deployment `$APP` are all ready

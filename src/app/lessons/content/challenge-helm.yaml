@@ -31,7 +31,7 @@ tasks:
           objects: { kind: deployment, name: $APP-nginx, where: { status.replicas: $COUNT, status.updatedReplicas: $COUNT, status.readyReplicas: $COUNT } }
       - text:
           en: The repair is a new revision, which asks for $COUNT pods
-          zh-CN: 修复是一个新的修订版本，它要求 $COUNT 个 Pod
+          zh-CN: 修复产生了新的修订版本，要求 $COUNT 个 Pod
         goal:
           - objects: { kind: secrets, selector: 'owner=helm,name=$APP,status=deployed,version notin (1,2)' }
           - output: { of: helm get manifest $APP, contains: 'replicas: $COUNT' }
@@ -88,7 +88,7 @@ tasks:
 
 debrief:
   en: Repair a release with Helm, because it knows nothing of changes made with kubectl. A second release of the same chart lets you try an upgrade where it harms nobody.
-  zh-CN: Release 要用 Helm 来修，因为用 kubectl 做的改动它并不知道。用同一个 Chart 另装一个 Release，就能在不影响任何人的地方先试升级。
+  zh-CN: Release 要用 Helm 来修，因为它不知道 kubectl 做过的改动。用同一个 Chart 另装一个 Release，就能先试升级，不影响任何人。
 ability:
   en: Undo a bad upgrade with Helm, and install a chart a second time.
   zh-CN: 用 Helm 撤销有问题的升级，并把同一个 Chart 再安装一份。

@@ -91,7 +91,7 @@ tasks:
       - when: { objects: { kind: deployment, name: $APP, where: { spec.replicas: { max: $COUNT } } } }
         text:
           en: With only $COUNT replicas, none can be spared. Scale the Deployment up.
-          zh-CN: 只有 $COUNT 个副本时，一个也腾不出来。给 Deployment 扩容。
+          zh-CN: 只有 $COUNT 个副本时，一个也不能驱逐。给 Deployment 扩容。
       - when: { objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: $NODE } } }
         text:
           en: A cordon alone moves no pod. Type `$ kubectl drain $NODE --ignore-daemonsets`

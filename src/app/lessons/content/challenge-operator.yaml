@@ -28,7 +28,7 @@ setup:
 tasks:
   - ask:
       en: The cluster knows the kind Website, but no add-on runs yet. Have an operator run the site `$APP`, and collect its logs. Then request `http://$APP/?$WORD` from the pod `client`.
-      zh-CN: 集群已经认识 Website 这种资源，但还没有运行任何附加组件。让 Operator 运行网站 `$APP`，并收集它的日志。然后从 Pod `client` 请求 `http://$APP/?$WORD`。
+      zh-CN: 集群已经支持 Website 这种资源，但还没有运行任何附加组件。让 Operator 运行网站 `$APP`，并收集它的日志。然后从 Pod `client` 访问 `http://$APP/?$WORD`。
     checklist:
       - text:
           en: The Website `$APP` reports $COUNT ready replicas
@@ -76,7 +76,7 @@ tasks:
       - when: { objects: { kind: pods, namespace: website-system, count: 0 } }
         text:
           en: Nobody is watching Websites. Apply `website-operator.yaml`.
-          zh-CN: 还没有谁在监视 Website。请应用 `website-operator.yaml`。
+          zh-CN: 还没有组件在监视 Website。请应用 `website-operator.yaml`。
       - when: { objects: { kind: websites, name: $APP, where: { spec.image: { not: 'nginx:1.28' } } } }
         text:
           en: Set the image in the Website. The operator undoes a change to the Deployment.

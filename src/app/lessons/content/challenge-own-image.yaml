@@ -8,7 +8,7 @@ title:
   zh-CN: 挑战：交付 $APP
 about:
   en: Write a Dockerfile and a pod, and take your own page from a file to the cluster.
-  zh-CN: 自己写出 Dockerfile 和 Pod，把一个网页从文件一路送进集群。
+  zh-CN: 自己写出 Dockerfile 和 Pod，把一个网页文件部署到集群里。
 cluster:
   nodes: 2
 view: { name: node, section: images }
@@ -75,7 +75,7 @@ tasks:
     hints:
       - text:
           en: 'Work down the list: write the Dockerfile, build it, try the image with Docker, and then get it to the cluster.'
-          zh-CN: 按清单的顺序来：写 Dockerfile，构建，先用 Docker 试运行，再把镜像送进集群。
+          zh-CN: 按清单的顺序来：写 Dockerfile，构建，先用 Docker 试运行，再把镜像部署到集群。
       - when: { output: { of: docker images -q student/$APP, equals: '' } }
         text:
           en: 'Two lines are enough: `FROM` with the base image, and `ADD` with the file and its folder. Then type `$ docker build -t student/$APP:v1 .`'

@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：每个副本一个节点
 about:
   en: Write a Deployment whose pods come back, and request so much CPU that no two share a node.
-  zh-CN: 自己写一个 Deployment：Pod 删了能回来，CPU 请求又大到两个副本挤不进同一个节点。
+  zh-CN: 自己写一个 Deployment：Pod 删了能重建，CPU 请求又大到两个副本挤不进同一个节点。
 cluster:
   nodes: 4
 view: { name: cluster, layers: [requests] }
@@ -37,7 +37,7 @@ tasks:
           - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, every: true }
       - text:
           en: They come back when they are all deleted
-          zh-CN: 全部删除后，它们还能回来
+          zh-CN: 全部删除后，它们能自动重建
         after: [kubectl delete pods -l app=$APP]
         goal: *ready
         unmet:
@@ -80,7 +80,7 @@ tasks:
       - when: { objects: { kind: pods, where: { 'status.conditions[type=PodScheduled].status': 'False' } } }
         text:
           en: A pod fits on no node. Lower its request, or delete other pods that take up the room.
-          zh-CN: 有 Pod 在哪个节点都放不下。调低它的资源请求，或者删掉占着位置的其他 Pod。
+          zh-CN: 有 Pod 在哪个节点都放不下。调低它的资源请求，或者删掉占着资源的其他 Pod。
       - when: { objects: { kind: deployment, name: $APP } }
         text:
           en: 'The request belongs to the container, beside `image`: `resources: {requests: {cpu: "3"}}`'

@@ -205,7 +205,7 @@ tasks:
 
 debrief:
   en: A Service makes pods easy to find, but does not decide who may connect. A NetworkPolicy does, by labels and for each direction, so it also covers pods that do not exist yet.
-  zh-CN: Service 让 Pod 容易被找到，但不管谁可以连接。这由 NetworkPolicy 按标签、分方向来规定，所以对将来才创建的 Pod 同样有效。
+  zh-CN: Service 让 Pod 容易被找到，但不管谁可以连接。这由 NetworkPolicy 按标签、分方向来规定，所以对以后创建的 Pod 同样有效。
 ability:
   en: Publish an application, and keep everyone else away from its database.
   zh-CN: 发布应用，同时不让别人连上它的数据库。

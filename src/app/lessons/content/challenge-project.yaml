@@ -125,7 +125,7 @@ tasks:
         fails: 3
     learned:
       en: The image works, and you may delete `trial`. From here on, only settings differ between your test and the real thing.
-      zh-CN: 镜像没问题，`trial` 可以删掉了。接下来正式运行的还是这个镜像，不同的只有配置。
+      zh-CN: 镜像没问题，`trial` 可以删掉了。接下来正式运行的还是这个镜像，只是配置不同。
 
   - ask:
       en: Write `db.yaml` for the database, `postgres:17`. It needs the variable `POSTGRES_PASSWORD`, listens on port 5432, and keeps its data in `/var/lib/postgresql/data`.
@@ -208,7 +208,7 @@ tasks:
       - when: { objects: { kind: service, name: db, count: 0 } }
         text:
           en: The name `db` comes from a Service that selects `app=db`, with port 5432.
-          zh-CN: '`db` 这个名字来自一个选中 `app=db`、端口为 5432 的 Service。'
+          zh-CN: '要用 `db` 这个名字，得有选中 `app=db`、端口为 5432 的 Service。'
     solution:
       apply: db.yaml
       text: &db |
@@ -334,7 +334,7 @@ tasks:
         fails: 5
     learned:
       en: The state now has a place that outlives every pod. The application’s own pods can stay stateless.
-      zh-CN: 状态有了一个不随 Pod 消失的去处，应用程序自己的 Pod 就可以保持无状态。
+      zh-CN: 数据不再随 Pod 消失，应用程序自己的 Pod 就可以保持无状态。
 
   - ask:
       en: In `app.yaml`, run your image as the Deployment `$APP`, with the label `app=$APP` and the variable `DB_HOST=db`. Publish it as the Service `$APP`, and press **Send visitors** on its card.
@@ -383,7 +383,7 @@ tasks:
             zh-CN: 自动扩缩器还没测到 CPU。Pod 必须在运行，并且设置了 CPU 请求。
       - text:
           en: Ten or more visitors a second come, and all are answered
-          zh-CN: 每秒至少有十个访客请求，全部得到应答
+          zh-CN: 每秒至少有十个访客请求，全部得到响应
         waits: true
         goal:
           - traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 10 }
@@ -407,7 +407,7 @@ tasks:
       - when: { traffic: { service: $APP, failed: { min: 1 } } }
         text:
           en: 'If requests keep failing, see what the application says: `$ kubectl logs deploy/$APP`'
-          zh-CN: 如果请求一直失败，看看应用程序自己怎么说：`$ kubectl logs deploy/$APP`
+          zh-CN: 如果请求一直失败，看看应用程序的日志：`$ kubectl logs deploy/$APP`
     solution:
       - run: kubectl delete pod trial --ignore-not-found --now
       - apply: app.yaml
@@ -477,11 +477,11 @@ tasks:
         fails: 1
     learned:
       en: 'You are live. Leave the visitors on: from now on, they notice every mistake.'
-      zh-CN: 服务上线了。访客流量不要停：从现在起，每个失误他们都会察觉。
+      zh-CN: 服务上线了。访客流量不要停：从现在起，任何失误访客都会察觉。
 
   - ask:
       en: Add the word `$TAG` to `index.html`, and release it as `student/$APP:$TAG` while the visitors keep coming. No request may fail. If some do, repair the Deployment and roll it out again.
-      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，在访客不断的情况下发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再滚动更新一次。
+      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，保持访客流量不停，发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再滚动更新一次。
     checklist:
       - text:
           en: The Deployment asks for the new image
@@ -523,16 +523,16 @@ tasks:
           traffic: { service: $APP, rate: { min: 10 }, failed: { max: 0 }, seconds: 120 }
       - text:
           en: The next update would lose none
-          zh-CN: 下次更新也不会丢请求
+          zh-CN: 下次更新也没有请求失败
         after: [kubectl rollout resume deployment $APP, kubectl rollout restart deployment $APP]
         goal: *noFailure
         unmet:
           - en: The test rolled the Deployment out again, and requests failed. Can a new pod answer as soon as an old one goes?
-            zh-CN: 测试让 Deployment 又滚动更新了一次，有请求失败。旧 Pod 停止时，新 Pod 已经能应答了吗？
+            zh-CN: 测试让 Deployment 又滚动更新了一次，有请求失败。旧 Pod 停止时，新 Pod 已经能响应了吗？
     hints:
       - text:
           en: Read `start.sh` again. How long after its start can a container answer, and how would Kubernetes know?
-          zh-CN: 再读一遍 `start.sh`：容器启动多久之后才能应答？Kubernetes 又从何得知？
+          zh-CN: 再读一遍 `start.sh`：容器启动多久之后才能响应？Kubernetes 又从何得知？
       - when: { objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[*].readinessProbe': { exists: false } } } }
         text:
           en: Give the container a `readinessProbe` with `httpGet` on port 8080.
@@ -544,7 +544,7 @@ tasks:
       - when: { traffic: { service: $APP, failed: { min: 1 }, seconds: 120 } }
         text:
           en: After the repair, keep playing until the last failure is two minutes old.
-          zh-CN: 改好之后继续播放，直到最后一次失败过去两分钟。
+          zh-CN: 改好之后继续播放，直到距最后一次失败满两分钟。
     solution:
       - &rebuild
         run: docker build -t student/$APP:$TAG .
@@ -619,7 +619,7 @@ tasks:
         fails: 5
     learned:
       en: An old pod now goes only when a new one can answer, so in an update the visitors notice nothing but the new page.
-      zh-CN: 现在要等新 Pod 能应答了，旧 Pod 才会停止，所以更新时访客只会发现网页变了。
+      zh-CN: 现在要等新 Pod 能响应了，旧 Pod 才会停止，所以更新时访客只会发现网页变了。
 
   - ask:
       en: Prepare `$APP` for the loss of a node. Then power off `node-2` or `node-3`, whichever runs one of its pods. If the service stays down, power the node on, repair, and try again.
@@ -652,7 +652,7 @@ tasks:
             zh-CN: 目前没有 `$APP` 的 Pod 在已判定失联的节点上等待驱逐。
       - text:
           en: Even so, all visitors have been answered for 20 seconds
-          zh-CN: 即便如此，访客请求已连续 20 秒全部得到应答
+          zh-CN: 即便如此，访客请求已连续 20 秒全部得到响应
         needs: [2]
         waits: true
         goal:
@@ -666,7 +666,7 @@ tasks:
     hints:
       - text:
           en: 'A lost pod is replaced only after five minutes. Until then, pods on other nodes must answer. See where yours are: `$ kubectl get pods -o wide`'
-          zh-CN: 失联的 Pod 要五分钟后才会被替换，这期间只能靠其他节点上的 Pod 应答。看看你的 Pod 都在哪里：`$ kubectl get pods -o wide`
+          zh-CN: 失联的 Pod 要五分钟后才会被替换，这期间只能靠其他节点上的 Pod 响应。看看你的 Pod 都在哪里：`$ kubectl get pods -o wide`
       - when: { objects: { kind: horizontalpodautoscalers, where: { spec.minReplicas: 1 } } }
         text:
           en: With so little load, the autoscaler keeps a single pod. Raise its `minReplicas`.
@@ -717,7 +717,7 @@ tasks:
 
 debrief:
   en: Kubernetes keeps a service up only as far as you have described it. State goes on a volume, a probe says when a pod can answer, and replicas run on more than one node.
-  zh-CN: 你描述到什么程度，Kubernetes 才能保障到什么程度。状态放在卷上，用探针说明 Pod 何时能应答，副本分散到多个节点。
+  zh-CN: 你描述到什么程度，Kubernetes 就保障到什么程度。状态放在卷上，用探针说明 Pod 何时能响应，副本分散到多个节点。
 ability:
   en: Take a service with a database from a Dockerfile through an update and a node failure.
   zh-CN: 从 Dockerfile 起步搭好带数据库的服务，让它经受住更新和节点故障。

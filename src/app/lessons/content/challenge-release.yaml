@@ -186,7 +186,7 @@ tasks:
 
 debrief:
   en: An autoscaler needs a CPU request to measure against. A rollout is safe when a readiness probe tells good pods from bad ones, and `maxUnavailable` keeps the old ones until then.
-  zh-CN: 自动扩缩器要以 CPU 请求为基准才能算出利用率。就绪探针分辨新 Pod 的好坏，`maxUnavailable` 在此之前留住旧 Pod，两者配合，更新才安全。
+  zh-CN: 自动扩缩器要以 CPU 请求为基准才能算出利用率。就绪探针分辨新 Pod 的好坏，`maxUnavailable` 在确认之前留住旧 Pod，两者配合，更新才安全。
 ability:
   en: Write a Deployment that scales by itself and survives a broken version.
   zh-CN: 写出能自动扩缩、也不怕坏版本的 Deployment。

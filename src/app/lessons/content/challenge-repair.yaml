@@ -70,7 +70,7 @@ setup:
 tasks:
   - ask:
       en: The Deployment and the Service `$APP` do not work, and their manifests are lost. Find every fault and repair it, with commands or in the empty file. Any value will do for a missing setting.
-      zh-CN: Deployment 和 Service `$APP` 都不能用，清单也丢了。找出所有故障并修好，可以用命令，也可以写在空文件里。缺少的配置项可以随便填值。
+      zh-CN: Deployment 和 Service `$APP` 都不能用，清单也丢了。找出所有故障并修好，可以用命令，也可以写在空文件里。缺少的配置项填什么值都行。
     checklist:
       - text:
           en: $COUNT pods with the label `app=$APP` have a node
@@ -114,7 +114,7 @@ tasks:
     hints:
       - text:
           en: 'Follow a pod’s life: does it have a node, does its container start, and does a request reach it? `describe` shows each object’s settings and events.'
-          zh-CN: 按 Pod 的经历逐步排查：有没有节点，容器有没有启动，请求能不能到达。`describe` 会显示每个对象的配置和事件。
+          zh-CN: 按 Pod 的启动过程排查：有没有节点，容器有没有启动，请求能不能到达。`describe` 会显示每个对象的配置和事件。
       - when: { objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { exists: false } } } }
         text:
           en: The pods ask for a node label that no node has. Give it to a node, or remove the `nodeSelector` with `$ kubectl edit deployment $APP`

@@ -69,7 +69,7 @@ tasks:
           - *together
       - text:
           en: A file in `$DIR` outlives the pods, and they see it from any node
-          zh-CN: '`$DIR` 里的文件在 Pod 删除后还在，从任何节点都能看到'
+          zh-CN: '`$DIR` 里的文件不随 Pod 消失，从任何节点都能看到'
         after:
           - kubectl exec deploy/$APP -- sh -c 'echo kept > $DIR/test-note'
           - kubectl delete pods -l app=$APP

@@ -115,7 +115,7 @@ tasks:
     hints:
       - text:
           en: One kind follows the nodes, one gives its pods names and claims, and one counts successes. Separate the objects with a line of `---`.
-          zh-CN: 一种类型跟随节点，一种给 Pod 固定的名字和 PVC，一种统计成功次数。对象之间用一行 `---` 分隔。
+          zh-CN: 一种按节点运行，一种给 Pod 固定的名字和 PVC，一种统计成功次数。对象之间用一行 `---` 分隔。
       - when: { objects: { kind: daemonsets, count: 0 } }
         text:
           en: A DaemonSet is a Deployment without `replicas` and `strategy`. Start from `$ kubectl create deployment $AGENT --image=nginx:1.27 --dry-run=client -o yaml`.

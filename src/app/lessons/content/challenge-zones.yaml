@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：扛住可用区故障
 about:
   en: Spread an application over three zones, so that it returns to full strength when one is lost.
-  zh-CN: 把应用程序分布到三个可用区，失去其中一个后仍能恢复全部副本。
+  zh-CN: 把应用程序分布到三个可用区，其中一个故障后仍能恢复全部副本。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -81,7 +81,7 @@ tasks:
             zh-CN: node-5 的污点被去掉或改动了。
       - text:
           en: If zone-a is lost, all $COUNT run in the other zones
-          zh-CN: 失去 zone-a 后，$COUNT 个都能在其他可用区运行
+          zh-CN: zone-a 故障后，$COUNT 个都能在其他可用区运行
         after: ['kubectl taint nodes node-1 node-2 node-3 zone-lost=yes:NoExecute']
         goal:
           objects:
@@ -125,7 +125,7 @@ tasks:
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.topologySpreadConstraints[*].topologyKey': { not: topology.kubernetes.io/zone } } } }
         text:
           en: zone-a has the most room, so it attracts the pods. An entry of `topologySpreadConstraints` needs `maxSkew`, the zone label as `topologyKey`, `whenUnsatisfiable` and `labelSelector`.
-          zh-CN: zone-a 的空间最大，Pod 都往那里去。`topologySpreadConstraints` 的条目需要 `maxSkew`、`topologyKey`（填可用区标签）、`whenUnsatisfiable` 和 `labelSelector`。
+          zh-CN: zone-a 的资源最多，Pod 都往那里去。`topologySpreadConstraints` 的条目需要 `maxSkew`、`topologyKey`（填可用区标签）、`whenUnsatisfiable` 和 `labelSelector`。
       - when:
           objects:
             kind: deployments
@@ -138,7 +138,7 @@ tasks:
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.topologySpreadConstraints[*].whenUnsatisfiable': DoNotSchedule } } }
         text:
           en: A lost zone still counts, with 0 pods, so `DoNotSchedule` can leave the replacements Pending. Try `ScheduleAnyway`.
-          zh-CN: 失去的可用区仍按 0 个 Pod 参与计算，所以 `DoNotSchedule` 可能让补建的 Pod 一直 Pending。试试 `ScheduleAnyway`。
+          zh-CN: 故障的可用区仍按 0 个 Pod 参与计算，所以 `DoNotSchedule` 可能让补建的 Pod 一直 Pending。试试 `ScheduleAnyway`。
       - when: { objects: { kind: deployments, where: { metadata.generation: { min: 2 } } } }
         text:
           en: 'During an update the old pods count too, which can leave a zone empty. Have all placed afresh: `$ kubectl delete pods -l app=$APP`'
@@ -232,5 +232,5 @@ debrief:
   zh-CN: 副本只有按可用区分布，才能扛住可用区故障。严格的规则能保证均衡，但也可能让补建的 Pod 无法启动。
 ability:
   en: Spread an application so that it recovers from the loss of a zone.
-  zh-CN: 合理分布应用，让它在失去一个可用区后仍能恢复。
+  zh-CN: 合理分布应用，让它在一个可用区故障后仍能恢复。
 docs: /docs/concepts/scheduling-eviction/topology-spread-constraints/

@@ -39,7 +39,7 @@ tasks:
       - actions: { run: ssh node-1 ls /var/log/pods }
     learned:
       en: Each file is named after a pod, its namespace and a container. A node has only the files of its own pods.
-      zh-CN: 文件名由 Pod、命名空间和容器的名字组成。每个节点上只有自己那些 Pod 的文件。
+      zh-CN: 文件名由 Pod、命名空间和容器的名字组成。每个节点只保存本机 Pod 的文件。
 
   - ask:
       en: Apply `logging.yaml`. It runs Fluentd on every node, and one Elasticsearch. Wait until lines appear in the search.
@@ -120,7 +120,7 @@ tasks:
       - run: kubectl logs payment
     learned:
       en: kubectl reads the file on the node. That file is deleted with the pod, and lost with the node.
-      zh-CN: kubectl 读的就是节点上的那个文件。Pod 删除时它随之删除，节点坏了它也就丢了。
+      zh-CN: kubectl 读的就是节点上的那个文件。Pod 删除或节点损坏，文件也就没了。
 
   - ask:
       en: Before it was deleted, `payment` logged that a card was **declined**. Search for that line. What is its ticket number?

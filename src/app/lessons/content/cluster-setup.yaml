@@ -68,7 +68,7 @@ tasks:
             ran: { command: kubeadm init, output: { contains: kubelet is not healthy after } }
     wanted:
       en: A `kubeadm init` on cp-1 that gets as far as waiting for the kubelet.
-      zh-CN: 在 cp-1 上运行 `kubeadm init`，一直进行到等待 kubelet 那一步。
+      zh-CN: 在 cp-1 上运行 `kubeadm init`，直到它开始等待 kubelet。
     goal:
       ran: { command: kubeadm init, output: { matches: 'kubelet is (not )?healthy after' } }
     solution:
@@ -232,7 +232,7 @@ tasks:
       - run: ssh node-1 kubeadm join 172.18.0.2:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification
     learned:
       en: A worker must reach the API server on port 6443 of cp-1. While the firewall there rejects it, kubeadm ends with “no route to host”. Your kubectl gets through because it counts as running on cp-1.
-      zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API 服务器。只要那里的防火墙还在拒绝，kubeadm 就会以“no route to host”告终。你的 kubectl 能连上，是因为它相当于在 cp-1 上运行。
+      zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API 服务器。只要那里的防火墙还拦着，kubeadm 最终就会报“no route to host”。你的 kubectl 能连上，是因为它相当于在 cp-1 上运行。
 
   - ask:
       en: Turn off `firewalld` on cp-1, as you did on the workers. Then join node-1 and node-2.
@@ -287,5 +287,5 @@ debrief:
   zh-CN: kubelet 默认要求关闭 swap，网络插件不能被 SELinux 拦住，工作节点要能连上 6443 端口。kubeadm 只负责写文件和对象，真正启动一切的是 kubelet。
 ability:
   en: Build a cluster from bare machines with kubeadm.
-  zh-CN: 用 kubeadm 把几台空白机器搭成集群。
+  zh-CN: 用 kubeadm 把几台新装的机器搭成集群。
 docs: /docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/

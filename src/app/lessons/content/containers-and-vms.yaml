@@ -79,7 +79,7 @@ tasks:
 
   - ask:
       en: 'Print node-1’s kernel version: `ssh node-1 uname -r`. Docker works there too. Choose a Linux, such as `alpine`, `ubuntu` or `fedora`, for a container that `--rm` removes afterwards. Type: `$ docker run --rm … uname -r`'
-      zh-CN: 先查看机器的内核版本：`ssh node-1 uname -r`。再挑一种 Linux，比如 `alpine`、`ubuntu` 或 `fedora`，把它的名字填在省略号处。这里的 Docker 总是在 node-1 上工作，`--rm` 表示用完就删掉容器。自己输入：`$ docker run --rm … uname -r`
+      zh-CN: 先查看机器的内核版本：`ssh node-1 uname -r`。再挑一种 Linux，比如 `alpine`、`ubuntu` 或 `fedora`，把它的名字填在省略号处。这里的 Docker 总是在 node-1 上运行，`--rm` 表示用完就删掉容器。自己输入：`$ docker run --rm … uname -r`
     predict:
       - ask:
           en: The kernel is the core of an operating system. node-1 runs Debian Linux, and you are about to start a container of another Linux on it. Which kernel will that container use?
@@ -150,7 +150,7 @@ tasks:
 
   - ask:
       en: 'Start it, with a new name of your own in the gap: `$ docker run -d --name … nginx:1.27`. Then see what each container adds to the disk: `docker ps --size --format "{{.Names}} {{.Size}}"`'
-      zh-CN: 给它起一个新名字，填在省略号处，然后启动：`$ docker run -d --name … nginx:1.27`。再看看每个容器多占了多少磁盘：`docker ps --size --format "{{.Names}} {{.Size}}"`
+      zh-CN: 给容器起个新名字，填在省略号处，然后启动：`$ docker run -d --name … nginx:1.27`。再看看每个容器多占了多少磁盘：`docker ps --size --format "{{.Names}} {{.Size}}"`
     view: { name: node, section: virtual-machines }
     predict:
       - ask:
@@ -197,7 +197,7 @@ tasks:
           zh-CN: 例如输入 `$ docker run -d --name li-hua nginx:1.27`。容器运行起来之后，再点击另一条命令。
     wanted:
       en: Two running containers of `nginx:1.27` with different names, and then a list of their sizes.
-      zh-CN: 两个名字不同、都在运行的 `nginx:1.27` 容器，然后列出它们的大小。
+      zh-CN: 运行两个名字不同的 `nginx:1.27` 容器，然后列出它们的大小。
     steps:
       - text:
           en: Start a second container

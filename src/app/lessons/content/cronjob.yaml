@@ -97,7 +97,7 @@ tasks:
       zh-CN: 把计划改回每分钟一次，并让每次备份慢得多，比如从 5 秒改成 150 秒。应用后，观察接下来的两次备份。
     wanted:
       en: A backup every minute that takes 150 seconds, with no concurrency policy yet.
-      zh-CN: 每分钟一次、每次 150 秒的备份，此时还不设并发策略。
+      zh-CN: 每分钟备份一次，每次 150 秒，暂不设置并发策略。
     passing: true
     goal: &overlap
       - &everyMinute

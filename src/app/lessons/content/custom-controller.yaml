@@ -120,7 +120,7 @@ tasks:
       run: kubectl delete deployment blog
     learned:
       en: The Deployment came back. The operator compares what each Website asks for with what exists, so to change the site, change the Website.
-      zh-CN: Deployment 回来了。Operator 不断比较每个 Website 的要求和实际情况，所以要改网站，就得改 Website。
+      zh-CN: Deployment 又建好了。Operator 不断比较每个 Website 的要求和实际情况，所以要改网站，就得改 Website。
 
   - ask:
       en: 'Stop the operator, for example by scaling the Deployment `website-operator` in the namespace `website-system` to zero. When its pod is gone, delete the Service `blog`.'
@@ -135,7 +135,7 @@ tasks:
           - objects: { kind: services, name: blog }
         text:
           en: The operator was still running when you deleted the Service, and restored it. Delete it again once the operator’s pod is gone.
-          zh-CN: 删除 Service 时 Operator 还在运行，又把它建了回来。等 Operator 的 Pod 消失后，再删一次。
+          zh-CN: 删除 Service 时 Operator 还在运行，又把它重建了。等 Operator 的 Pod 消失后，再删一次。
       - text:
           en: Once the operator’s pod is gone, type `$ kubectl delete service blog`
           zh-CN: 等 Operator 的 Pod 消失后，输入 `$ kubectl delete service blog`
@@ -159,7 +159,7 @@ tasks:
       - run: kubectl delete service blog
     learned:
       en: This time nothing heals. Running pods do not need the operator, but without it nobody restores the Service.
-      zh-CN: 这一次没有自愈。已在运行的 Pod 不依赖 Operator，但少了它，就没有谁来恢复 Service。
+      zh-CN: 这一次没有自愈。已在运行的 Pod 不依赖 Operator，但少了它，Service 就无法恢复。
 
   - ask:
       en: With the operator still stopped, delete the Website `blog`. Add `--wait=false`, so that kubectl returns at once.
@@ -167,7 +167,7 @@ tasks:
     hints:
       - text:
           en: 'kubectl treats the new kind like any other: `$ kubectl delete website blog --wait=false`'
-          zh-CN: kubectl 对待新资源和其他资源一样：`$ kubectl delete website blog --wait=false`
+          zh-CN: 删除新资源的命令和其他资源一样：`$ kubectl delete website blog --wait=false`
     wanted:
       en: The Website `blog` deleted, while the operator is stopped.
       zh-CN: 在 Operator 停止时删除 Website `blog`。
@@ -177,7 +177,7 @@ tasks:
       run: kubectl delete website blog --wait=false
     learned:
       en: It stays Terminating because of its finalizer. The operator must first remove its entry from the ConfigMap `website-directory`.
-      zh-CN: 因为有 Finalizer，它停在 Terminating。Operator 必须先从 ConfigMap `website-directory` 里删掉它的条目。
+      zh-CN: 因为有 Finalizer，它停在 Terminating。Operator 必须先从 ConfigMap `website-directory` 里删掉对应条目。
 
   - ask:
       en: Let the deletion finish, without skipping the clean-up.
@@ -220,7 +220,7 @@ tasks:
 
 debrief:
   en: A CustomResourceDefinition adds a kind, which the API server only validates and stores. An operator gives it a meaning, and only for as long as it runs.
-  zh-CN: CustomResourceDefinition 增加一种资源，API 服务器只负责校验和保存。让它起作用的是 Operator，Operator 一停，作用也就停了。
+  zh-CN: CustomResourceDefinition 增加一种资源，API 服务器只负责校验和保存。让它起作用的是 Operator，Operator 一停，它就不起作用了。
 ability:
   en: Add a kind to the cluster, and let an operator act on it.
   zh-CN: 给集群添加新的对象类型，并交给 Operator 处理。

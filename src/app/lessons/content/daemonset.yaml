@@ -5,7 +5,7 @@ title:
   zh-CN: DaemonSet：节点上的代理
 about:
   en: Run an agent on each node, and see it follow the nodes that come and go.
-  zh-CN: 在每个节点上运行一个代理，看它如何跟随节点的增减。
+  zh-CN: 在每个节点上运行一个代理，看它如何随节点增减。
 cluster:
   nodes: 2
 view: cluster
@@ -167,11 +167,11 @@ tasks:
       fault: { type: nodeRemove, node: node-1 }
     learned:
       en: Its pod was cleaned up and not replaced. A Deployment would have started one on another node.
-      zh-CN: 它上面的 Pod 被清理了，而且不会补建。换成 Deployment，就会在别的节点上再启动一个。
+      zh-CN: 该节点上的 Pod 被清理了，而且不会补建。换成 Deployment，就会在别的节点上再启动一个。
 
 debrief:
   en: A DaemonSet runs one pod on every node that its template allows, and follows the nodes as they come and go. A tainted node is left out unless the template tolerates it.
-  zh-CN: DaemonSet 在模板允许的每个节点上运行一个 Pod，并跟随节点的增减。带污点的节点会被跳过，除非模板容忍它。
+  zh-CN: DaemonSet 在模板允许的每个节点上运行一个 Pod，并随节点增减。带污点的节点会被跳过，除非模板容忍该污点。
 ability:
   en: Run one pod on every node with a DaemonSet.
   zh-CN: 用 DaemonSet 在每个节点上运行一个 Pod。

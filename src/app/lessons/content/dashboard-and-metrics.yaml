@@ -68,7 +68,7 @@ tasks:
       run: kubectl scale deployment worker --replicas=2
     learned:
       en: The Dashboard’s button sends the same request as kubectl. The controllers cannot tell the difference.
-      zh-CN: Dashboard 的按钮和 kubectl 发出的是同样的请求，控制器分辨不出区别。
+      zh-CN: Dashboard 的按钮和 kubectl 发出的是同样的请求，控制器看不出区别。
 
   - ask:
       en: Open **Monitoring**, and press **Pods** below the charts. How much CPU does one `worker` pod use? Enter it in millicores, rounded to a hundred.

@@ -59,7 +59,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 } }
         text:
           en: '`db` has no pod on `node-1` any more, but the node must lose power while that pod is there. Press Undo, or restart the task.'
-          zh-CN: '`node-1` 上已经没有 `db` 的 Pod 了，而这个任务要在它还在时给节点断电。请点击“撤销”或“重做本任务”。'
+          zh-CN: '`node-1` 上已经没有 `db` 的 Pod 了，而这个任务要趁 Pod 还在时断电。请点击“撤销”或“重做本任务”。'
       - text:
           en: The switch is also in the **Faults** menu. Pods tolerate a lost node for five minutes.
           zh-CN: 也可以在**故障**菜单里给节点断电。Pod 可以容忍节点失联五分钟。
@@ -116,7 +116,7 @@ tasks:
           - *off
     learned:
       en: '`photos` just carries on with its diary on another node. `cache` stays Pending, because its data is inside `node-1`. `db` gets a Multi-Attach error: its ReadWriteOnce disk is still attached to `node-1`.'
-      zh-CN: '`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 里面，只能保持 Pending。`db` 遇到 Multi-Attach 错误：它的 ReadWriteOnce 磁盘还挂接在 `node-1` 上。'
+      zh-CN: '`photos` 在别的节点上接着写日记。`cache` 的数据在 `node-1` 上，所以它一直 Pending。`db` 遇到 Multi-Attach 错误：它的 ReadWriteOnce 磁盘还挂接在 `node-1` 上。'
 
   - ask:
       en: The old `db` pod stays Terminating, because no kubelet confirms that it has stopped. Delete it with `--force`.

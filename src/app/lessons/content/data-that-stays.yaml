@@ -76,7 +76,7 @@ tasks:
       zh-CN: 删除这个 Pod，等新的 Pod 启动时看看日记。
     wanted:
       en: A replacement pod that writes into the same diary.
-      zh-CN: 顶替的新 Pod 接着写同一本日记。
+      zh-CN: 补建的 Pod 接着写同一本日记。
     goal:
       output:
         of: kubectl logs deploy/diary

@@ -70,7 +70,7 @@ tasks:
             right: true
             because:
               en: The new container has a new log, with no sign of the crash.
-              zh-CN: 新容器的日志是新的，看不出崩溃过。
+              zh-CN: 新容器的日志从头记起，看不出崩溃过。
           - text:
               en: The kubelet’s report of the crash
               zh-CN: kubelet 对这次崩溃的报告
@@ -154,7 +154,7 @@ tasks:
 
   - ask:
       en: '`menu` listens on port 8080, but has no Service. Open a tunnel to it from a port of your own machine, such as 9000: `$ kubectl port-forward pod/menu 9000:8080 &`. Then request that port, `localhost:9000`, with `curl`.'
-      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的一个端口（比如 9000）开一条通往它的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问这个端口，即 `localhost:9000`。'
+      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的一个端口（比如 9000）开一条连接它的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问这个端口，即 `localhost:9000`。'
     view: flow
     hints:
       - text:
@@ -169,12 +169,12 @@ tasks:
     steps:
       - text:
           en: Open the tunnel to the pod’s port 8080
-          zh-CN: 打开通往 Pod 8080 端口的隧道
+          zh-CN: 打开连接 Pod 8080 端口的隧道
         goal:
           ran: { command: 'port-forward .*menu .*:8080', output: { contains: Forwarding from } }
       - text:
           en: Request the page through it
-          zh-CN: 通过隧道请求页面
+          zh-CN: 通过隧道访问页面
         entries: [1]
     goal:
       ran: { command: '^(curl|wget).*(localhost|127\.0\.0\.1)', output: { contains: 'Hostname: menu' } }

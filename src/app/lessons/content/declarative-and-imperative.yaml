@@ -73,7 +73,7 @@ tasks:
               objects: { kind: deployment, name: web, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: '"replicas":2,' } } }
         text:
           en: '`web` has two replicas, but not from an applied file. Write `replicas: 2` in `web.yaml`, and click **Apply**.'
-          zh-CN: '`web` 有两个副本了，但这个数不是应用文件得来的。在 `web.yaml` 里写上 `replicas: 2`，再点击**应用**。'
+          zh-CN: '`web` 有两个副本了，但这个数不是通过文件设置的。在 `web.yaml` 里写上 `replicas: 2`，再点击**应用**。'
       - text:
           en: One field says how many pods there should be.
           zh-CN: 有一个字段写的是应有多少个 Pod。
@@ -82,7 +82,7 @@ tasks:
           zh-CN: '改成 `replicas: 2`，再点击**应用**。'
     wanted:
       en: A Deployment `web` with exactly two ready pods, because the applied file says so.
-      zh-CN: 名为 `web` 的 Deployment 正好有两个就绪的 Pod，而且这个数量来自应用的文件。
+      zh-CN: 名为 `web` 的 Deployment 正好有两个就绪的 Pod，而且数量是通过应用文件设置的。
     goal:
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
       - *declared
@@ -91,7 +91,7 @@ tasks:
       replace: [{ from: 'replicas: 0', to: 'replicas: 2' }]
     learned:
       en: The same result, but this time the goal itself is in etcd, and a controller worked out the steps.
-      zh-CN: 结果相同，但这一次目标本身存进了 etcd，步骤是控制器自己得出的。
+      zh-CN: 结果相同，但这一次目标本身存进了 etcd，步骤由控制器自己决定。
 
   - ask:
       en: 'Now let a failure take all the pods: delete them, and nothing else. One command is enough. Watch the controller’s loop on the right.'
@@ -185,14 +185,14 @@ tasks:
               zh-CN: 五个，因为文件没有变
             because:
               en: Apply compares the file with the object in the cluster, and that had changed.
-              zh-CN: 应用时，文件是和集群里的对象比较的，而对象已经变了。
+              zh-CN: 应用时，文件要和集群里的对象比较，而对象已经变了。
           - text:
               en: Two, since that is what the file says
               zh-CN: 两个，以文件为准
             right: true
             because:
               en: Apply sets every field that the file names, so it also undoes changes that were made by hand.
-              zh-CN: 文件里写了的字段都会被设回去，所以手动做的修改也就被撤销了。
+              zh-CN: 文件里写了的字段都会被改回去，手动做的修改也就撤销了。
           - text:
               en: Seven, since it adds two
               zh-CN: 七个，因为又加了两个
@@ -213,7 +213,7 @@ tasks:
           - not: { ran: { command: 'scale.*replicas[= ]5\b', exitCode: 0 } }
         text:
           en: You scaled to another number than five. Type `$ kubectl scale deployment web --replicas=5`
-          zh-CN: 你扩缩到的数量不是五个。请输入 `$ kubectl scale deployment web --replicas=5`
+          zh-CN: 你设置的副本数不是五个。请输入 `$ kubectl scale deployment web --replicas=5`
       - text:
           en: First type `$ kubectl scale deployment web --replicas=5`
           zh-CN: 先输入 `$ kubectl scale deployment web --replicas=5`
@@ -244,5 +244,5 @@ debrief:
   zh-CN: 命令能否成功取决于当时的状态，声明则可以放心地重复应用。自愈靠的是控制器，与对象用哪种方式创建无关。
 ability:
   en: Choose between a command and a file, and say what repairs a workload.
-  zh-CN: 在命令和文件之间做出选择，并说出是谁在修复工作负载。
+  zh-CN: 判断该用命令还是文件，并说出是谁在修复工作负载。
 docs: /docs/concepts/overview/working-with-objects/object-management/

@@ -103,7 +103,7 @@ tasks:
               zh-CN: kubelet 分不清是探针写错了，还是服务器真的卡死了。
           - text:
               en: The Deployment goes back to the old pods
-              zh-CN: Deployment 退回到旧的 Pod
+              zh-CN: Deployment 回滚到旧的 Pod
             because:
               en: A Deployment never rolls back by itself. Here the new pods even counted as ready, so the old ones are gone.
               zh-CN: Deployment 从不自动回滚。何况新 Pod 一启动就算就绪，旧的已经被删掉了。

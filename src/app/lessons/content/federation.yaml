@@ -41,7 +41,7 @@ setup:
 tasks:
   - ask:
       en: The host stores Deployment `web` with eight replicas, but no pod runs anywhere. Change `policy.yaml` so that member1 gets half of them and the others a quarter each, and apply it.
-      zh-CN: 联邦控制平面上存着八副本的 Deployment `web`，但哪里都没有 Pod。修改 `policy.yaml`，让 member1 分到一半，另外两个各分四分之一，然后应用。
+      zh-CN: 联邦控制平面上保存着八副本的 Deployment `web`，但各集群都没有 Pod。修改 `policy.yaml`，让 member1 分到一半，另外两个各分四分之一，然后应用。
     hints:
       - text:
           en: Replicas are divided by `weight`. The second entry gives its weight to each of its two clusters.
@@ -70,7 +70,7 @@ tasks:
       replace: [{ from: 'weight: 1', to: 'weight: 2' }]
     learned:
       en: The policy selects the template, the ResourceBinding records each cluster’s share, and a Work carries it to the member. This is Karmada. Older books use KubeFed, which was archived in 2023.
-      zh-CN: 策略选中模板，ResourceBinding 记录每个集群的份额，再由 Work 把份额带到成员集群。这里用的是 Karmada；旧教材里的 KubeFed 已于 2023 年归档。
+      zh-CN: 策略选中模板，ResourceBinding 记录每个集群的份额，再由 Work 把份额下发到成员集群。这里用的是 Karmada；旧教材里的 KubeFed 已于 2023 年归档。
 
   - ask:
       en: Each member is a whole cluster. Click **member2** to enter it, or give kubectl `--context member2`. How many replicas does its own Deployment `web` ask for?
@@ -86,11 +86,11 @@ tasks:
       answer: { from: "kubectl --context member2 get deployment web -o 'jsonpath={.spec.replicas}'" }
     learned:
       en: The member has an ordinary Deployment, and its own scheduler chose the nodes. Karmada only chooses clusters.
-      zh-CN: 成员里只是一个普通的 Deployment，节点由它自己的调度器选择。Karmada 只负责选集群。
+      zh-CN: 成员集群里只是普通的 Deployment，节点由该集群的调度器选择。Karmada 只负责选集群。
 
   - ask:
       en: Under **All clusters**, press **Send visitors to web**. They come through a load balancer in front of all three members.
-      zh-CN: 在**全部集群**中点击**向 web 发送访客流量**。访客经过三个成员前面的同一个负载均衡器。
+      zh-CN: 在**全部集群**中点击**向 web 发送访客流量**。请求经同一个负载均衡器分发给三个成员。
     wanted:
       en: Visitors on the Service `web`.
       zh-CN: 有访客在访问 Service `web`。
@@ -101,7 +101,7 @@ tasks:
 
   - ask:
       en: A whole zone can fail. Press **Cut off** on member1, and watch until Karmada has noticed.
-      zh-CN: 整个可用区都可能出故障。点击 member1 上的**断开**，观察到 Karmada 发现为止。
+      zh-CN: 整个可用区都可能出故障。点击 member1 上的**断开**，等待 Karmada 察觉。
     predict:
       - ask:
           en: You are about to cut off member1, which runs four of the eight replicas. With its default settings, what will Karmada do about those four?
@@ -113,13 +113,13 @@ tasks:
             right: true
             because:
               en: A cluster that does not answer may be running well, and moving everything could overload the others.
-              zh-CN: 不应答的集群也许运行得好好的，贸然全部迁走，还可能压垮其他集群。
+              zh-CN: 不响应的集群也许运行得好好的，贸然全部迁走，还可能压垮其他集群。
           - text:
               en: Start them in the other members
               zh-CN: 在其他成员里重新启动
             because:
               en: A cluster does that for a lost node, after five minutes. Karmada does it for a lost cluster only if you ask for it.
-              zh-CN: 节点失联五分钟后，集群会这么做。但集群失联时，除非你明确要求，Karmada 不会这么做。
+              zh-CN: 节点失联五分钟后，集群会这么做。但集群失联时，除非你明确要求，否则 Karmada 不会。
           - text:
               en: Stop them until member1 is back
               zh-CN: 先停掉，等 member1 恢复
@@ -191,7 +191,7 @@ tasks:
           zh-CN: 八个是联邦控制平面看得到的数量。member1 只是断开了，并没有停止运行。
       - text:
           en: 'Ask each member, also the one that is cut off: `$ kubectl --context member1 get pods`'
-          zh-CN: 每个成员都问一遍，包括断开的那个：`$ kubectl --context member1 get pods`
+          zh-CN: 每个成员都查一遍，包括断开的那个：`$ kubectl --context member1 get pods`
     wanted:
       en: In the answer box, the sum of the web pods in all three members.
       zh-CN: 在答案框里填入三个成员里 web 的 Pod 总数。
@@ -206,5 +206,5 @@ debrief:
   zh-CN: 集群统一管理多个节点，联邦则统一管理多个集群。故障转移默认关闭，因为看似宕机的集群可能仍在运行你的应用程序。
 ability:
   en: Spread an application over several clusters, and move it when one fails.
-  zh-CN: 把应用分布到多个集群，并在一个集群故障时转移它。
+  zh-CN: 把应用分布到多个集群，并在集群故障时转移应用。
 docs: /docs/setup/best-practices/multiple-zones/

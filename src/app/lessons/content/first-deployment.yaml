@@ -93,7 +93,7 @@ tasks:
     look: past
     learned:
       en: You can go back to any moment, and what came after it is kept. “Next” takes you back to the present.
-      zh-CN: 任何时刻都可以回去，之后发生的事也会保留。点“继续”就回到最新时刻。
+      zh-CN: 你可以回到任何时刻，之后发生的事也会保留。点“继续”就回到最新时刻。
 
   - ask:
       en: 'Scale to five, which means to ask for five pods. One way is to set `replicas: 5` in line 6 of `servers.yaml`, and apply it again.'
@@ -121,7 +121,7 @@ tasks:
 
 debrief:
   en: You store the desired state through the API server, and controllers create the pods for it. The scheduler gives each pod a node, and that node’s kubelet starts it.
-  zh-CN: 你通过 API 服务器存下期望状态，控制器据此创建 Pod。调度器为每个 Pod 选定节点，再由那个节点的 kubelet 启动它。
+  zh-CN: 你通过 API 服务器保存期望状态，控制器据此创建 Pod。调度器为每个 Pod 选定节点，再由那个节点的 kubelet 启动它。
 ability:
   en: Apply a Deployment, and say which component does what with it.
   zh-CN: 应用 Deployment，并说出各个组件分别做了什么。

@@ -42,7 +42,7 @@ tasks:
       apply: hello.yaml
     learned:
       en: You only said what you want. The **API server**, which takes every request, stored your pod. The **scheduler** picked a node for it. On that node, the **kubelet** started its container.
-      zh-CN: 你只是提出了要求。接收所有请求的 **API 服务器**存下了这个 Pod，**调度器**为它挑了一个节点，那个节点上的 **kubelet** 再启动它的容器。
+      zh-CN: 你只是提出了要求。接收所有请求的 **API 服务器**保存了这个 Pod，**调度器**为它挑了一个节点，那个节点上的 **kubelet** 再启动它的容器。
 
   - ask:
       en: Now start a pod of your own. In line 4 of `hello.yaml`, replace `hello` with a name that you choose, such as your own in lower case. Apply the file, and find your pod in the view.
@@ -57,14 +57,14 @@ tasks:
               zh-CN: 还是这个 Pod，换了新名字
             because:
               en: A pod cannot be renamed. Kubernetes knows it by its name, so another name means another pod.
-              zh-CN: Pod 不能改名。Kubernetes 靠名字认出它，名字不同就是另一个 Pod。
+              zh-CN: Pod 不能改名。Kubernetes 靠名字区分它们，名字不同就是另一个 Pod。
           - text:
               en: Two pods
               zh-CN: 两个 Pod
             right: true
             because:
               en: Kubernetes knows a pod by its name, so another name means another pod.
-              zh-CN: Kubernetes 靠名字认出 Pod，名字不同就是另一个 Pod。
+              zh-CN: Kubernetes 靠名字区分 Pod，名字不同就是另一个 Pod。
           - text:
               en: A new pod in place of `hello`
               zh-CN: 一个新 Pod，`hello` 没有了
@@ -98,7 +98,7 @@ tasks:
       - actions: { apply: hello.yaml, replace: [{ from: 'name: server', to: 'name: li-hua' }] }
     learned:
       en: The pod with the new name is yours, and has its own colour in the view. Kubernetes found a node for it too.
-      zh-CN: 带着新名字的那个 Pod 就是你的，它在视图中有自己的颜色。Kubernetes 同样替它找好了节点。
+      zh-CN: 叫新名字的那个 Pod 就是你的，它在视图中有自己的颜色。Kubernetes 同样替它找好了节点。
 
   - ask:
       en: 'Kubernetes notes what happens to a pod as an **event**, such as Scheduled (given a node) or Pulled (image downloaded). List those of the first pod: `kubectl describe pod hello`. Which event is at the very end?'
@@ -171,7 +171,7 @@ tasks:
             right: true
             because:
               en: The pod was the only record that you wanted this program to run.
-              zh-CN: “要运行这个程序”这个要求只记录在 Pod 里，删掉它，要求也就没有了。
+              zh-CN: “运行这个程序”的要求只记录在 Pod 里，删掉它，要求也就没有了。
         experiment:
           actions:
             - run: kubectl delete pod hello
@@ -181,7 +181,7 @@ tasks:
             - objects: { kind: pods, count: 1 }
     wanted:
       en: No pod named `hello`. Your own can stay.
-      zh-CN: 不再有名为 `hello` 的 Pod。你自己的那个可以留着。
+      zh-CN: Pod `hello` 已删除。你自己的那个可以留着。
     clues:
       objects: { kind: pods, name: hello, count: 0 }
     goal:
@@ -192,7 +192,7 @@ tasks:
       run: kubectl delete pod hello
     learned:
       en: Kubernetes keeps up only what you ask for, the **desired state**. No Deployment asks for this pod, so nothing replaces it. You will soon write a Deployment for your own site.
-      zh-CN: Kubernetes 只维持你提出的要求，也就是**期望状态**。没有 Deployment 要求这个 Pod 存在，也就没有谁来重建它。很快你就会为自己的网站写一个 Deployment。
+      zh-CN: Kubernetes 只维持你要求的状态，也就是**期望状态**。没有 Deployment 要求这个 Pod 存在，它就不会被重建。很快你就会为自己的网站写一个 Deployment。
 
 debrief:
   en: You describe a pod in a file, and send the file to the API server. The scheduler picks a node, and the kubelet on that node starts the pod.

@@ -50,7 +50,7 @@ setup:
 tasks:
   - ask:
       en: 'The shop is running, and pods can reach it as `http://shop`. Your browser and your terminal are outside the cluster. Try that address in the browser, or with `curl`.'
-      zh-CN: '商店在运行，Pod 用 `http://shop` 就能访问它。而你的浏览器和终端都在集群外面。在浏览器里输入这个地址试试，用 `curl` 也可以。'
+      zh-CN: '网店在运行，Pod 用 `http://shop` 就能访问它。而你的浏览器和终端都在集群外面。在浏览器里输入这个地址试试，用 `curl` 也可以。'
     browser: true
     hints:
       - text:
@@ -69,7 +69,7 @@ tasks:
       - visit: http://shop/
     learned:
       en: Only pods can look up a Service’s name. The cluster IP would not work either, because only the nodes know where it leads.
-      zh-CN: 只有 Pod 才查得到 Service 的名字。改用集群 IP 也不行，因为只有节点知道它通向哪里。
+      zh-CN: 只有 Pod 能解析 Service 的名字。改用集群 IP 也不行，因为只有节点知道它指向哪里。
 
   - ask:
       en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then open that port on a node, such as node-1: `open http://172.18.0.2:30080`'
@@ -77,11 +77,11 @@ tasks:
     predict:
       - ask:
           en: You will publish the shop on a node port, and connect to that port of node-1. The shop’s pods run on node-2 and node-3. What does node-1 do with the connection?
-          zh-CN: 接下来你要通过节点端口发布商店，再访问 node-1 的这个端口。商店的 Pod 在 node-2 和 node-3 上。node-1 会怎样处理这个连接？
+          zh-CN: 接下来你要通过节点端口发布网店，再访问 node-1 的这个端口。网店的 Pod 在 node-2 和 node-3 上。node-1 会怎样处理这个连接？
         options:
           - text:
               en: Refuses it, because it runs no shop pod
-              zh-CN: 拒绝，因为它上面没有商店的 Pod
+              zh-CN: 拒绝，因为它上面没有网店的 Pod
             because:
               en: A node port belongs to the Service, and is open on every node, wherever the pods run.
               zh-CN: 节点端口属于 Service，在每个节点上都开放，与 Pod 在哪里运行无关。
@@ -90,7 +90,7 @@ tasks:
               zh-CN: 交给 API 服务器
             because:
               en: The API server only stores the Service. Visitors’ requests never pass through it, so the shop stays open even if it stops.
-              zh-CN: API 服务器只负责保存 Service，访客的请求从不经过它。即使它停了，商店也照样营业。
+              zh-CN: API 服务器只负责保存 Service，访客的请求从不经过它。即使它停了，网店也照样营业。
           - text:
               en: Forwards it to a shop pod on another node
               zh-CN: 转给其他节点上的 Pod
@@ -120,7 +120,7 @@ tasks:
           zh-CN: '点击任务里的地址，或者输入 `$ curl http://172.18.0.2:30080`'
     wanted:
       en: 'The shop’s page from port 30080 of a node, in the browser or with `curl`.'
-      zh-CN: '用浏览器或 `curl` 从某个节点的 30080 端口取到商店的页面。'
+      zh-CN: '用浏览器或 `curl` 通过某个节点的 30080 端口访问网店的页面。'
     steps:
       - text:
           en: Open node port 30080
@@ -129,7 +129,7 @@ tasks:
           objects: { kind: service, name: shop, where: { spec.type: { not: ClusterIP }, 'spec.ports[0].nodePort': 30080 } }
       - text:
           en: Get the page from that port of a node
-          zh-CN: 从节点的这个端口取到页面
+          zh-CN: 通过节点的这个端口访问页面
         entries: [1]
     goal:
       any:
@@ -142,7 +142,7 @@ tasks:
       - [*open, { visit: 'http://172.18.0.2:30080/' }]
     learned:
       en: The shop answers on this port of any node. But customers would need to know a node’s IP address and an unusual port, and if that node fails they cannot reach the shop.
-      zh-CN: 通过任何一个节点的这个端口都能访问商店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，就访问不到了。
+      zh-CN: 通过任何一个节点的这个端口都能访问网店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，就访问不到了。
 
   - ask:
       en: 'Put a load balancer in front of the nodes: set the type to `LoadBalancer` and apply it. Find its EXTERNAL-IP with `$ kubectl get service shop`, and click that address to open it.'
@@ -160,7 +160,7 @@ tasks:
           zh-CN: 负载均衡器监听的是 Service 的 80 端口：`$ curl http://203.0.113.2`
     wanted:
       en: 'The shop’s page from the Service’s EXTERNAL-IP, in the browser or with `curl`.'
-      zh-CN: '用浏览器或 `curl` 从 Service 的 EXTERNAL-IP 取到商店的页面。'
+      zh-CN: '用浏览器或 `curl` 通过 Service 的 EXTERNAL-IP 访问网店的页面。'
     steps:
       - text:
           en: Make the Service a `LoadBalancer`
@@ -169,7 +169,7 @@ tasks:
           objects: { kind: service, name: shop, where: { spec.type: LoadBalancer } }
       - text:
           en: Get the page from its EXTERNAL-IP
-          zh-CN: 从它的 EXTERNAL-IP 取到页面
+          zh-CN: 通过它的 EXTERNAL-IP 访问页面
         entries: [1]
     goal:
       any:

@@ -137,7 +137,7 @@ tasks:
       - actions: { run: helm upgrade test ./shop, files: [*values] }
     learned:
       en: Helm replaces whatever stands between `{{` and `}}`. The view follows your value through that line, into the Deployment.
-      zh-CN: '`{{` 和 `}}` 之间的内容由 Helm 替换。视图中可以看到，你的值经过这一行进入了 Deployment。'
+      zh-CN: '`{{` 和 `}}` 之间的内容由 Helm 替换。视图中可以看到，你的值通过这一行填进了 Deployment。'
 
   - ask:
       en: 'Try a second release of the same chart: `$ helm install live ./shop`'
@@ -152,7 +152,7 @@ tasks:
               zh-CN: 新建名为 `live-shop` 的 Deployment
             because:
               en: Helm renames nothing. A name has the release in it only if the template puts it there.
-              zh-CN: Helm 不会改名。只有模板自己写了，名字里才会带上 Release。
+              zh-CN: Helm 不会改名。除非模板里写明，否则名字里不会带上 Release。
           - text:
               en: It refuses to install
               zh-CN: 拒绝安装
@@ -176,7 +176,7 @@ tasks:
     hints:
       - text:
           en: Type the command, and read Helm’s answer.
-          zh-CN: 输入命令，读一读 Helm 的回答。
+          zh-CN: 输入命令，看看 Helm 的输出。
     wanted:
       en: An attempt to install the release `live`.
       zh-CN: 尝试安装 Release `live`。
@@ -243,7 +243,7 @@ tasks:
 
 debrief:
   en: A chart is your manifests, with a value wherever installations differ. The release’s name in each object’s name and labels lets one chart run many times.
-  zh-CN: Chart 就是你的清单，只是把每次安装会不同的地方换成了值。把 Release 的名字写进对象的名字和标签，同一个 Chart 就能同时运行多份。
+  zh-CN: Chart 就是你的清单，只是把每次安装时会变的部分换成了值。把 Release 的名字写进对象的名字和标签，同一个 Chart 就能同时运行多份。
 ability:
   en: Turn your manifests into a chart that can be installed many times.
   zh-CN: 把自己的清单做成可以多次安装的 Chart。

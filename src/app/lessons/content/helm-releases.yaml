@@ -39,11 +39,11 @@ tasks:
       - actions: { run: helm install nginx bitnami/nginx }
     learned:
       en: Helm put the chart’s **values** into its templates, and sent an ordinary Deployment and Service. Select a value in the view to see the field that it became.
-      zh-CN: Helm 把 Chart 的**值**填进模板，再把普通的 Deployment 和 Service 发给集群。在视图中选中一个值，就能看到它变成了哪个字段。
+      zh-CN: Helm 把 Chart 的**值**填进模板，再把普通的 Deployment 和 Service 发给集群。在视图中选中一个值，就能看到它对应哪个字段。
 
   - ask:
       en: 'Find the value that becomes the Deployment’s `replicas`, and set it to 3: `$ helm upgrade shop bitnami/nginx --set NAME=3`'
-      zh-CN: 找出哪个值变成了 Deployment 的 `replicas`，把它设为 3：`$ helm upgrade shop bitnami/nginx --set NAME=3`
+      zh-CN: 找出哪个值对应 Deployment 的 `replicas`，把它设为 3：`$ helm upgrade shop bitnami/nginx --set NAME=3`
     hints:
       - when:
           - objects: { kind: deployment, name: shop-nginx, where: { spec.replicas: 3 } }
@@ -56,7 +56,7 @@ tasks:
           - not: { output: { of: helm get values shop, contains: 'replicaCount:' } }
         text:
           en: Helm accepts any name after `--set`, but yours is not the value that becomes `replicas`. List the names with `$ helm show values bitnami/nginx`
-          zh-CN: '`--set` 后面写什么名字 Helm 都接受，但你写的并不是变成 `replicas` 的那个值。用 `$ helm show values bitnami/nginx` 列出所有的名字。'
+          zh-CN: '`--set` 后面写什么名字 Helm 都接受，但你写的并不是 `replicas` 对应的那个值。用 `$ helm show values bitnami/nginx` 列出所有的名字。'
       - text:
           en: Select the line with `replicas` in the right column, or list the values with `$ helm show values bitnami/nginx`
           zh-CN: 在右边一栏选中 `replicas` 所在的行，或者用 `$ helm show values bitnami/nginx` 列出所有的值。
@@ -116,7 +116,7 @@ tasks:
           zh-CN: 照原样输入命令，不要带 `replicaCount`。
     wanted:
       en: An upgrade that sets only `image.tag`, to 1.27.
-      zh-CN: 一次只把 `image.tag` 设为 1.27 的升级。
+      zh-CN: 升级一次，只把 `image.tag` 设为 1.27。
     goal:
       objects:
         kind: deployment
@@ -125,11 +125,11 @@ tasks:
     solution: *retag
     learned:
       en: 'The history shows two changes: the tag, and `replicaCount` back at 1. The shop has lost two pods by accident.'
-      zh-CN: 历史里有两处改动：镜像标签变了，`replicaCount` 也回到了 1。商店就这样意外地少了两个 Pod。
+      zh-CN: 历史里有两处改动：镜像标签变了，`replicaCount` 也回到了 1。网店就这样意外地少了两个 Pod。
 
   - ask:
       en: Go back to the revision that had three pods. Use its button in the history, or type `$ helm rollback shop NUMBER`
-      zh-CN: 回到有三个 Pod 的那个修订版本。可以用历史里它的按钮，也可以输入 `$ helm rollback shop NUMBER`
+      zh-CN: 回到有三个 Pod 的那个修订版本。可以点历史里对应的按钮，也可以输入 `$ helm rollback shop NUMBER`
     predict:
       - ask:
           en: You will roll the release back to the revision before the last. What happens to its history?
@@ -147,7 +147,7 @@ tasks:
             right: true
             because:
               en: A rollback is a new revision, with a copy of the old one’s objects.
-              zh-CN: 回滚也是一个新的修订版本，内容是旧版本的副本。
+              zh-CN: 回滚也会产生新的修订版本，内容与旧版本相同。
           - text:
               en: It stays exactly as it is
               zh-CN: 保持原样
@@ -204,7 +204,7 @@ tasks:
           zh-CN: '`--set` 里的一个点，在文件里就是一层。加一行 `image: {tag: "1.27"}`。'
     wanted:
       en: Three ready pods that all run `nginx:1.27`, after an upgrade with the file.
-      zh-CN: 带着文件升级之后，三个就绪的 Pod 都运行 `nginx:1.27`。
+      zh-CN: 用文件升级之后，三个就绪的 Pod 都运行 `nginx:1.27`。
     goal:
       - objects: { kind: deployment, name: shop-nginx, where: *three }
       - objects: { kind: pods, selector: app.kubernetes.io/instance=shop, where: { 'spec.containers[0].image': 'nginx:1.27' }, every: true }
@@ -227,7 +227,7 @@ tasks:
 
 debrief:
   en: Helm fills in a chart’s templates with its defaults and your values, and sends plain objects. Each install, upgrade and rollback is a revision that you can return to.
-  zh-CN: Helm 把默认值和你的值填进 Chart 的模板，再把普通对象发给集群。每次安装、升级和回滚都是一个修订版本，随时可以回去。
+  zh-CN: Helm 把默认值和你的值填进 Chart 的模板，再把普通对象发给集群。每次安装、升级和回滚都产生一个修订版本，随时可以回退。
 ability:
   en: Install, upgrade and roll back a chart with Helm.
   zh-CN: 用 Helm 安装、升级和回滚 Chart。

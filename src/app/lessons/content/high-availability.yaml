@@ -68,7 +68,7 @@ tasks:
           zh-CN: 你把调度器停掉了，而这里要让它继续运行，只断开连接。请点击“撤销”，改为切断连接。
       - text:
           en: Or use “Faults”, then “Cut a link”, and choose the link to kube-scheduler/cp-1.
-          zh-CN: 也可以打开“故障”菜单，切断通向 kube-scheduler/cp-1 的连接。
+          zh-CN: 也可以打开“故障”菜单，切断 kube-scheduler/cp-1 的连接。
     wanted:
       en: The scheduler on cp-1 cut off, until its Lease has run out.
       zh-CN: cp-1 上的调度器保持断开，直到它的 Lease 到期。
@@ -80,11 +80,11 @@ tasks:
       - run: sleep 20
     learned:
       en: The leader did not renew its Lease, so a standby took it. A leader that is cut off stops itself a few seconds before its Lease expires.
-      zh-CN: 领导者没能续约 Lease，于是备用实例接手了。被切断的领导者会在 Lease 过期前几秒自行退出。
+      zh-CN: 领导者没能续约 Lease，于是备用实例接手了。断连的领导者会在 Lease 过期前几秒自行退出。
 
   - ask:
       en: The Lease is an ordinary object, called `kube-scheduler`, in the namespace `kube-system`. Read it. For how many seconds does it last without a renewal?
-      zh-CN: 这个 Lease 是个普通的对象，名叫 `kube-scheduler`，位于 `kube-system` 命名空间。读一读它：如果不续约，它能维持多少秒？
+      zh-CN: 这个 Lease 是个普通的对象，名叫 `kube-scheduler`，位于 `kube-system` 命名空间。查看一下：如果不续约，它能维持多少秒？
     view: flow
     hints:
       - when: { answer: { is: [15s, 15 s, 15 seconds, 15秒, 15 秒] } }
@@ -182,7 +182,7 @@ tasks:
       - run: kubectl scale deployment web --replicas=5
     learned:
       en: One etcd member is no quorum, even if everything on its machine runs. It cannot tell whether the other two are dead or carrying on without it.
-      zh-CN: 一个 etcd 成员构不成法定人数，即使它那台机器上的组件都在运行。它无从判断另外两个是停了，还是撇下它继续在工作。
+      zh-CN: 一个 etcd 成员达不到法定人数，即使它那台机器上的组件都在运行。它无从判断另外两个是停了，还是撇下它继续在工作。
 
   - ask:
       en: Visitors have been using `web` all along. The card **Visitors** shows how they are doing now, while the chart also counts the past. How many of their requests are failing now? Enter the number.
@@ -199,7 +199,7 @@ tasks:
       answer: { is: [0, 0%, 0 %, none, zero, 零, 0个, 0 个] }
     learned:
       en: Requests go from a node straight to a pod, by rules that are already in place. Only the API is down, so a lost pod would not be replaced.
-      zh-CN: 请求按早已就位的规则，从节点直接到达 Pod。不可用的只是 API，所以这时丢了的 Pod 不会被补上。
+      zh-CN: 请求按早已写好的规则，从节点直接到达 Pod。不可用的只是 API，所以这时 Pod 没了也不会补建。
 
   - ask:
       en: Power one machine on again, and scale `web` to five once more.
@@ -233,7 +233,7 @@ tasks:
       - run: kubectl scale deployment web --replicas=5
     learned:
       en: With a quorum, etcd accepted writes again and new leaders took the Leases. Nothing that had been stored was lost.
-      zh-CN: 有了法定人数，etcd 恢复写入，新的领导者接过了 Lease。已经写入的数据一条也没丢。
+      zh-CN: 达到法定人数后，etcd 恢复写入，新的领导者接过了 Lease。已经写入的数据一条也没丢。
 
 debrief:
   en: All API servers work at once behind a load balancer, while controller managers and schedulers each elect one leader through a Lease. etcd needs a majority, so three machines survive the loss of one.

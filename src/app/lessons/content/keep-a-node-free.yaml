@@ -105,7 +105,7 @@ tasks:
           - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
     learned:
       en: In each decision TaintToleration rejected node-1, even though it has room.
-      zh-CN: 每次决策中 TaintToleration 都排除了 node-1，尽管它还有空间。
+      zh-CN: 每次决策中 TaintToleration 都排除了 node-1，尽管它还放得下。
 
   - ask:
       en: Let the database tolerate the taint. In `database.yaml`, add an entry to `tolerations` with the taint’s `key`, `value` and `effect`, and apply it. The taint is `only=data:NoSchedule`.
@@ -143,7 +143,7 @@ tasks:
             at: nodes//node-2
             because:
               en: It passes the filters, but the default scores favour the node with the most room.
-              zh-CN: 它能通过过滤，但默认的打分偏向空间最大的节点。
+              zh-CN: 它能通过过滤，但默认打分偏向剩余资源最多的节点。
           - text: node-3
             at: nodes//node-3
             right: true
@@ -163,7 +163,7 @@ tasks:
 
   - ask:
       en: Make the database require a node with the label `disk=fast`. Add a `nodeSelector`, the short form of required node affinity, next to `tolerations`, and apply it.
-      zh-CN: 让数据库要求节点带有 `disk=fast` 标签。在 `tolerations` 旁边加上 `nodeSelector`（必需的节点亲和性的简写），再应用。
+      zh-CN: 让数据库要求节点带有 `disk=fast` 标签。在 `tolerations` 旁边加上 `nodeSelector`（硬性节点亲和性的简写），再应用。
     view: scheduling
     wanted:
       en: 'A database pod whose `nodeSelector` is `disk: fast`.'
@@ -182,7 +182,7 @@ tasks:
       replace: [{ from: 'containers:', to: "nodeSelector: {disk: fast}\n      containers:" }]
     learned:
       en: Until some node has the label `disk=fast`, all of them are rejected. A taint that the pod tolerates is not among the reasons.
-      zh-CN: 只要还没有节点带 `disk=fast` 标签，所有节点就都会被拒绝。Pod 已经容忍的污点不会出现在原因里。
+      zh-CN: 只要还没有节点带 `disk=fast` 标签，所有节点就都会被排除。Pod 已经容忍的污点不会出现在原因里。
 
   - ask:
       en: Make it possible for the database to start on node-1.
@@ -208,11 +208,11 @@ tasks:
       run: kubectl label node node-1 disk=fast
     learned:
       en: The database runs on node-1. When a node gets a label that a pending pod needs, the scheduler retries that pod at once.
-      zh-CN: 数据库在 node-1 上运行起来了。节点一旦有了等待中的 Pod 需要的标签，调度器就会立即重试。
+      zh-CN: 数据库在 node-1 上运行起来了。节点一旦有了 Pod 所需的标签，调度器就会立即重试。
 
 debrief:
   en: A taint keeps pods out, and a toleration only lets one in. To dedicate a node, also label it and make its pods select that label.
-  zh-CN: 污点把 Pod 挡在外面，容忍度只是放行。要让节点专用，还得给它打上标签，并让该来的 Pod 选择这个标签。
+  zh-CN: 污点把 Pod 挡在外面，容忍度只是放行。要让节点专用，还得给它打上标签，并让指定的 Pod 选择这个标签。
 ability:
   en: Reserve a node with a taint, a toleration and a label.
   zh-CN: 用污点、容忍度和标签预留一个节点。

@@ -63,7 +63,7 @@ tasks:
           zh-CN: 这一课请使用终端。“应用”按钮只会原样提交一个文件，而 `-k` 接受的是目录，会先构建再提交。
     wanted:
       en: A running shop pod that reads the generated ConfigMap. `-f` does not generate it.
-      zh-CN: 商店的 Pod 在运行，并读取生成的 ConfigMap。用 `-f` 不会生成它。
+      zh-CN: 网店的 Pod 在运行，并读取生成的 ConfigMap。用 `-f` 不会生成它。
     goal:
       objects:
         kind: pods
@@ -76,7 +76,7 @@ tasks:
       - actions: { apply: base/shop.yaml }
     learned:
       en: The shop runs in `default`, your test environment. Kustomize is part of kubectl, so the cluster received only an ordinary Deployment and a ConfigMap.
-      zh-CN: 商店在 `default` 里运行起来了，就把这里当作测试环境。Kustomize 内置在 kubectl 里，集群收到的只是普通的 Deployment 和 ConfigMap。
+      zh-CN: 网店在 `default` 里运行起来了，就把这里当作测试环境。Kustomize 内置在 kubectl 里，集群收到的只是普通的 Deployment 和 ConfigMap。
 
   - ask:
       en: '`prod/kustomization.yaml` is an **overlay**: it takes the base, and changes it. Print what it builds with `$ kubectl kustomize prod`. Then send that folder to the cluster with `-k`.'
@@ -91,11 +91,11 @@ tasks:
     steps:
       - text:
           en: Print what `prod` builds
-          zh-CN: 输出 `prod` 构建出的内容
+          zh-CN: 输出 `prod` 的构建结果
         entries: [1]
       - text:
           en: Send `prod` to the cluster
-          zh-CN: 把 `prod` 发送到集群
+          zh-CN: 把 `prod` 提交给集群
         entries: [2]
     goal:
       - ran: { command: 'kustomize .*prod', exitCode: 0 }

@@ -128,7 +128,7 @@ tasks:
               zh-CN: 一个也不建，因为选择算符冲突
             because:
               en: Nothing checks whether a selector matches existing pods. Choosing labels that do not clash is up to you.
-              zh-CN: 没有谁会检查选择算符是否命中了已有的 Pod。标签不要撞车，得靠你自己留意。
+              zh-CN: 集群不会检查选择算符是否命中了已有的 Pod。标签会不会冲突，得靠你自己留意。
           - text:
               en: Only one, to make up the number
               zh-CN: 只建一个，凑够数量
@@ -213,7 +213,7 @@ tasks:
       run: kubectl label pod trial track=stable --overwrite
     learned:
       en: The ReplicaSet adopted it, counted four, and deleted one. A careless label can cost a pod.
-      zh-CN: ReplicaSet 接管了它，一数有四个，就删掉了一个。标签随手乱加，是会丢 Pod 的。
+      zh-CN: ReplicaSet 接管了它，发现有四个，就删掉了一个。乱加标签，可能导致 Pod 被删。
 
   - ask:
       en: Older texts use a ReplicationController for the same job. It can only test equality, so `controller.yaml` is refused. Make it select just the value `blog`, and apply it.

@@ -5,7 +5,7 @@ title:
   zh-CN: 限制内存
 about:
   en: Let a process grow into its cgroup’s limit, and see who steps in.
-  zh-CN: 让进程的内存涨到 cgroup 的限制值，看看谁会出手。
+  zh-CN: 让进程的内存涨到 cgroup 的限制值，看看由谁来处理。
 cluster:
   nodes: 1
 view: node
@@ -75,7 +75,7 @@ tasks:
       zh-CN: 启动一个不断申请内存的程序：`$ malloc &`，把它移进 `memorydemo`。观察它，直到它达到限制值。
     wanted:
       en: '`malloc` in the cgroup `memorydemo`, until it reaches the limit.'
-      zh-CN: '`malloc` 在 cgroup `memorydemo` 里，直到它达到限制值。'
+      zh-CN: '`malloc` 在 cgroup `memorydemo` 里运行，直到达到限制值。'
     steps:
       - text:
           en: Start `malloc`
@@ -135,7 +135,7 @@ tasks:
       zh-CN: Pod 的内存限制用的也是这个文件。用 `$ exit` 离开节点，然后应用 `leak.yaml`，这是一个内存泄漏的 Pod。
     wanted:
       en: The pod `leak` applied, until it reaches its memory limit.
-      zh-CN: 应用 Pod `leak`，直到它达到内存限制值。
+      zh-CN: 应用 Pod `leak`，等它达到内存限制值。
     goal:
       objects: { kind: pods, name: leak, where: { 'status.containerStatuses[*].state.terminated.reason': OOMKilled } }
     solution:

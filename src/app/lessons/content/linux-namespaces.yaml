@@ -18,7 +18,7 @@ setup:
 tasks:
   - ask:
       en: 'Pod web runs nginx, which is PID 1 inside its container. Which PID does the node give it? Ask the node: `ssh node-1 pgrep -o nginx`'
-      zh-CN: Pod web 运行着 nginx，它在容器里是 PID 1。节点给它的 PID 是多少？问问节点：`ssh node-1 pgrep -o nginx`
+      zh-CN: Pod web 运行着 nginx，它在容器里是 PID 1。节点给它的 PID 是多少？到节点上查：`ssh node-1 pgrep -o nginx`
     wanted:
       en: In the answer box, the PID of the first nginx process on node-1.
       zh-CN: 在答案框里填入 node-1 上第一个 nginx 进程的 PID。
@@ -125,7 +125,7 @@ tasks:
             right: true
             because:
               en: Only the network was swapped. Everything else was still the node’s.
-              zh-CN: 换掉的只有网络，其余的一切仍然是节点的。
+              zh-CN: 切换的只有网络，其余仍然是节点的。
           - text:
               en: '`localhost`'
               zh-CN: '`localhost`'

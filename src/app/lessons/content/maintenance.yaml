@@ -52,7 +52,7 @@ setup:
 tasks:
   - ask:
       en: node-1 needs a new kernel. Three web servers are running, and all three are needed at any time. Change the PodDisruptionBudget in `budget.yaml` to say so, and apply it.
-      zh-CN: node-1 要更换内核。三个 Web 服务器在运行，任何时候都一个不能少。修改 `budget.yaml` 里的 PodDisruptionBudget 来声明这一点，然后应用。
+      zh-CN: node-1 要更换内核。三个 Web 服务器在运行，任何时候一个都不能少。修改 `budget.yaml` 里的 PodDisruptionBudget 来声明这一点，然后应用。
     hints:
       - text:
           en: '`minAvailable` is the number of selected pods that must stay ready.'
@@ -88,7 +88,7 @@ tasks:
         options:
           - text:
               en: It leaves once a replacement has started
-              zh-CN: 先启动替补，它再离开
+              zh-CN: 先补建一个，再驱逐它
             because:
               en: That is how a rolling update works. A drain only evicts, and a ReplicaSet replaces a pod only after that.
               zh-CN: 滚动更新才是这样。腾空只负责驱逐，而 ReplicaSet 要等 Pod 被驱逐之后才会补建。
@@ -104,7 +104,7 @@ tasks:
             right: true
             because:
               en: A budget that equals the number of replicas allows no eviction, and nobody adds a pod for you.
-              zh-CN: 预算要求的数量等于副本数时，一个 Pod 也不许驱逐，也没有谁会替你多加一个。
+              zh-CN: 预算要求的数量等于副本数时，一个 Pod 也不许驱逐，集群也不会替你多加一个。
         experiment:
           actions:
             run: kubectl drain node-1 --ignore-daemonsets --timeout=60s
@@ -154,7 +154,7 @@ tasks:
           zh-CN: '改成 `replicas: 4`。如果你已经结束了腾空命令，再输入一次 `$ kubectl drain node-1 --ignore-daemonsets`。'
     wanted:
       en: No web pod on node-1, with three always ready and the budget kept. If you stopped the drain, start it again.
-      zh-CN: 保留干扰预算，始终有三个 Pod 就绪，而 node-1 上不再有 web 的 Pod。如果腾空被你中止了，请重新运行。
+      zh-CN: 保留干扰预算，始终有三个 Pod 就绪，且 node-1 上不再有 web 的 Pod。如果腾空被你中止了，请重新运行。
     clues:
       objects: { kind: deployment, name: web, where: { spec.replicas: { min: 4 } } }
     goal:
@@ -187,7 +187,7 @@ tasks:
           zh-CN: 输入 `$ kubectl uncordon node-1`
     wanted:
       en: node-1 schedulable again.
-      zh-CN: node-1 重新可以调度。
+      zh-CN: node-1 恢复为可调度。
     clues:
       objects: { kind: node, name: node-1, where: { spec.unschedulable: false } }
     goal:

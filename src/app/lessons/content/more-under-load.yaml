@@ -100,7 +100,7 @@ tasks:
           zh-CN: '`$ kubectl get hpa` 会显示它当前的指标。第一次测量大约需要一分钟。'
     wanted:
       en: An autoscaler with at most 6 pods and a target of 50%, which has measured its one pod.
-      zh-CN: 自动扩缩器最多用 6 个 Pod，目标是 50%，并已测量过唯一的那个 Pod。
+      zh-CN: 自动扩缩器最多用 6 个 Pod，目标是 50%，并已测出现有 Pod 的用量。
     goal:
       - *configured
       - output:

@@ -122,7 +122,7 @@ tasks:
 
   - ask:
       en: 'Give the team one CPU: apply `quota.yaml`. Then scale `web` in the namespace `team` to seven.'
-      zh-CN: 给这个团队一个 CPU：应用 `quota.yaml`。然后把 `team` 命名空间里的 `web` 扩容到七个。
+      zh-CN: 给团队分配一个 CPU：应用 `quota.yaml`。然后把 `team` 命名空间里的 `web` 扩容到七个。
     predict:
       - ask:
           en: You will limit the CPU requests in `team` to one CPU in total, and then scale its `web` from one pod to seven. These pods request nothing. What happens to the six new ones?
@@ -194,7 +194,7 @@ tasks:
       - run: kubectl scale deployment web -n team --replicas=7
     learned:
       en: New pods are refused. A quota on CPU requests admits only pods that say how much they request, and only while they fit.
-      zh-CN: 新的 Pod 被拒绝了。有了 CPU 请求的配额，Pod 必须写明请求多少，而且不超出配额，才能创建。
+      zh-CN: 新的 Pod 被拒绝了。有了 CPU 请求的配额，Pod 必须写明请求值，而且不超出配额，才能创建。
 
   - ask:
       en: A LimitRange fills in missing requests. In `defaults.yaml`, replace `AMOUNT` so that exactly four new pods fit into the quota. Apply it, and wait for the ReplicaSet to try again.

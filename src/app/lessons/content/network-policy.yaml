@@ -143,11 +143,11 @@ tasks:
       - *type
     wanted:
       en: A NetworkPolicy for `app=web`, and then a `wget` from `client` that it blocks.
-      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再从 `client` 运行一次 `wget`，被它拦下。
+      zh-CN: 创建针对 `app=web` 的 NetworkPolicy，再从 `client` 运行 `wget`，请求被拦下。
     steps:
       - text:
           en: Apply the policy for the pods of `web`
-          zh-CN: 应用针对 `web` 的 Pod 的策略
+          zh-CN: 应用策略，选中 `web` 的 Pod
         entries: [1]
       - text:
           en: With the policy in place, send the request again
@@ -162,7 +162,7 @@ tasks:
       - *call
     learned:
       en: The packet got as far as node-2 and was dropped in front of the pod. Nobody tells the client, so it times out.
-      zh-CN: 数据包一直走到 node-2，在 Pod 门口被丢弃。没有谁通知客户端，所以它只能等到超时。
+      zh-CN: 数据包到了 node-2，在进入 Pod 前被丢弃。客户端收不到任何通知，只能等到超时。
 
   - ask:
       en: Apply `allow.yaml`. Then let `client` in, but not `stranger`, without changing a policy.
@@ -290,7 +290,7 @@ tasks:
           zh-CN: 53 端口写在了第一条规则里，所以只对它的 `to` 所列的 Pod 放行。DNS 需要单独一条规则，短横线与 `- to:` 对齐。
       - text:
           en: A rule without `to` allows every destination, on the ports that it lists. A port is TCP unless you give its `protocol`.
-          zh-CN: 不写 `to` 的规则，允许连接任何地址上它所列出的端口。不写 `protocol` 时，端口默认是 TCP。
+          zh-CN: 规则不写 `to`，就允许连接任何地址，只限制端口。不写 `protocol` 时，端口默认是 TCP。
       - text:
           en: 'At the end, in line with `- to:`, add `- ports: [{port: 53, protocol: UDP}]`.'
           zh-CN: '在末尾加一行 `- ports: [{port: 53, protocol: UDP}]`，与 `- to:` 对齐。'

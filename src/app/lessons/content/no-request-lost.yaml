@@ -5,7 +5,7 @@ title:
   zh-CN: 不丢请求的滚动更新
 about:
   en: Release a new version of a program that starts slowly, while visitors are using it.
-  zh-CN: 在访客不断访问的同时，为一个启动缓慢的应用程序发布新版本。
+  zh-CN: 在访客持续访问时，为一个启动缓慢的应用程序发布新版本。
 cluster:
   nodes: 3
 view: cluster
@@ -59,7 +59,7 @@ tasks:
     predict:
       - ask:
           en: This shop needs five seconds after its start before it listens. You will roll out a new image while visitors send requests. What happens to their requests?
-          zh-CN: 这个商店启动后要过五秒才开始监听。接下来你要在访客不断发来请求的同时，滚动更新它的镜像。这些请求会怎样？
+          zh-CN: 这个网店启动后要过五秒才开始监听。接下来你要在访客不断发来请求的同时，滚动更新它的镜像。这些请求会怎样？
         options:
           - text:
               en: Some are refused by the new pods
@@ -73,7 +73,7 @@ tasks:
               zh-CN: 新 Pod 开始监听前，全部由旧 Pod 响应
             because:
               en: A rolling update waits for pods to be ready, but nobody looks at their port unless you ask for it.
-              zh-CN: 滚动更新确实会等 Pod 就绪，但除非你提出要求，没有谁会去检查端口。
+              zh-CN: 滚动更新确实会等 Pod 就绪，但你不提要求，集群就不会检查端口。
           - text:
               en: The Service retries them on another pod
               zh-CN: Service 会换一个 Pod 重试
@@ -110,7 +110,7 @@ tasks:
           traffic: { service: shop }
       - text:
           en: Change the image while they shop
-          zh-CN: 在他们访问期间更换镜像
+          zh-CN: 在访问期间更换镜像
         entries: [1, 2]
     goal:
       - objects:
@@ -129,7 +129,7 @@ tasks:
           - run: kubectl delete pods -l app=shop
     learned:
       en: Without a probe, a pod counts as ready the moment its container starts. It got requests that it could not answer, and an old pod was stopped too early.
-      zh-CN: 没有探针时，容器一启动，Pod 就被当作就绪。它收到了还无法响应的请求，旧 Pod 也被过早地停掉了。
+      zh-CN: 没有探针时，容器一启动，Pod 就被当作就绪。它还无法响应就收到了请求，旧 Pod 也被过早地停掉了。
 
   - ask:
       en: Remove the `#` before the three lines of `readinessProbe`, change the image to `nginx:1.28`, and apply. In the Apps view, **Compare two futures** shows the difference beforehand.
@@ -166,7 +166,7 @@ tasks:
         - { from: '#  periodSeconds', to: '  periodSeconds' }
     learned:
       en: Now a pod joins the Service only when it answers the probe, and only then may an old one go. The rollout takes longer and loses nothing.
-      zh-CN: 现在 Pod 通过就绪探针的检查后才加入 Service，旧 Pod 也到那时才能停止。更新慢了一些，但一个请求也没丢。
+      zh-CN: 现在 Pod 通过就绪探针的检查后才加入 Service，旧 Pod 也到那时才能停止。更新慢了一些，但没有请求失败。
 
   - ask:
       en: 'The template also has a `preStop` pause: a pod that is deleted runs on for three seconds before its program is told to stop. What would happen in a rollout without that?'
@@ -205,5 +205,5 @@ debrief:
   zh-CN: 就绪探针让 Pod 在能够响应之前收不到请求，也让滚动更新等它就绪。`preStop` 里短暂的等待，则让节点来得及停止向即将退出的 Pod 转发。
 ability:
   en: Release a new version without a failed request.
-  zh-CN: 发布新版本而不丢失一个请求。
+  zh-CN: 发布新版本，不让任何请求失败。
 docs: /docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/

@@ -54,7 +54,7 @@ tasks:
       zh-CN: 这个 Pod 要求节点必须带有 `disk=ssd`，并且最好带有 `network=fast`。应用 `node-affinity.yaml`，然后观察这次决策。
     wanted:
       en: The pod `web` scheduled, with the file and the nodes unchanged.
-      zh-CN: 在文件和节点都不改动的情况下，Pod `web` 完成调度。
+      zh-CN: 不改动文件和节点，让 Pod `web` 完成调度。
     goal:
       objects: { kind: pod, name: web, where: { spec.nodeName: node-3 } }
     solution:
@@ -85,7 +85,7 @@ tasks:
           zh-CN: 请检查 `web-2` 是否要求 `disk=ssd`、偏好 `network=fibre`。Pod 的亲和性不能修改，所以要先运行 `$ kubectl delete pod web-2`，改好文件后重新应用。
       - text:
           en: The preference is the second block under `nodeAffinity`.
-          zh-CN: 偏好是 `nodeAffinity` 下的第二段。
+          zh-CN: 偏好在 `nodeAffinity` 下的第二段。
       - text:
           en: 'Write `name: web-2`, and `[fibre]` in place of `[fast]`.'
           zh-CN: '改成 `name: web-2`，并把 `[fast]` 换成 `[fibre]`。'
@@ -104,7 +104,7 @@ tasks:
             right: true
             because:
               en: It has an SSD, and more room than node-3.
-              zh-CN: 它有 SSD，空间又比 node-3 大。
+              zh-CN: 它有 SSD，剩余资源又比 node-3 多。
           - text: node-3
             at: nodes//node-3
             because:
@@ -116,11 +116,11 @@ tasks:
             at: kube-scheduler
             because:
               en: A weight of 100 is not 100 %. Only a required rule can reject a node.
-              zh-CN: 权重 100 并不是“百分之百”。只有必需的规则才会排除节点。
+              zh-CN: 权重 100 并不是“百分之百”。只有硬性规则才会排除节点。
         experiment: { actions: *fibre, goal: *placed }
     learned:
       en: A preference only adds points. When no node earns them, the other scores decide. The Scheduling view has them.
-      zh-CN: 偏好只是加分。没有节点能得到这些分时，就由其他得分决定。这些得分可以在调度视图里看到。
+      zh-CN: 偏好只是加分。没有节点符合偏好时，就由其他得分决定。各项得分可以在调度视图里看到。
 
   - ask:
       en: Now require something that no node has. Rename the pod to `web-3`, make it require `disk=nvme`, and apply it.
@@ -160,7 +160,7 @@ tasks:
 
 debrief:
   en: Required node affinity filters nodes, and can leave a pod Pending. Preferred node affinity only adds to the score of the nodes that passed.
-  zh-CN: 必需的节点亲和性用来过滤节点，可能让 Pod 一直 Pending。偏好的节点亲和性只给通过了过滤的节点加分。
+  zh-CN: 节点亲和性的硬性规则用来过滤节点，可能让 Pod 一直 Pending。偏好规则只给通过了过滤的节点加分。
 ability:
   en: Require or prefer certain nodes for a pod.
   zh-CN: 为 Pod 指定必须使用或优先使用的节点。

@@ -95,7 +95,7 @@ setup:
 tasks:
   - ask:
       en: A shop and a blog run in the cluster. Complete `ingress.yaml`, so that requests for the host example.com go to the Service `shop`, and apply it.
-      zh-CN: 集群里有一个商店和一个博客。补全 `ingress.yaml`，让发给域名 example.com 的请求都转到 Service `shop`，然后应用。
+      zh-CN: 集群里有一个网店和一个博客。补全 `ingress.yaml`，让发给域名 example.com 的请求都转到 Service `shop`，然后应用。
     hints:
       - text:
           en: Replace each `TODO`. A rule has a host, and each of its paths has a Service as its backend.
@@ -118,7 +118,7 @@ tasks:
         - { from: 'name: TODO', to: 'name: shop' }
     learned:
       en: 'The API server has stored it: `kubectl get ingress web`. Until an ingress controller runs, an Ingress has no address and no effect.'
-      zh-CN: API 服务器把它存下来了：`kubectl get ingress web`。在 Ingress 控制器运行之前，Ingress 没有地址，也不起任何作用。
+      zh-CN: API 服务器已经保存了它：`kubectl get ingress web`。在 Ingress 控制器运行之前，Ingress 没有地址，也不起任何作用。
 
   - ask:
       en: Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.
@@ -138,7 +138,7 @@ tasks:
 
   - ask:
       en: 'Open the shop: `open http://example.com/`. This browser finds an Ingress’s host by itself. With `curl`, use the Ingress’s address and add `-H Host:example.com`.'
-      zh-CN: '打开商店：`open http://example.com/`。这个浏览器会自己找到 Ingress 的主机名。用 `curl` 的话，要访问 Ingress 的地址，并加上 `-H Host:example.com`。'
+      zh-CN: '打开网店：`open http://example.com/`。这个浏览器会自己找到 Ingress 的主机名。用 `curl` 的话，要访问 Ingress 的地址，并加上 `-H Host:example.com`。'
     hints:
       - when: { ran: { command: curl, output: { contains: '404' } } }
         text:
@@ -160,7 +160,7 @@ tasks:
       - visit: http://example.com/
     learned:
       en: 'Load balancer, node, then nginx, which read the Host header and proxied the request to a shop pod. Without that host name no rule matches: 404.'
-      zh-CN: 请求依次经过负载均衡器、节点和 nginx。nginx 读取 Host 请求头，把请求转发给商店的一个 Pod。不指定这个域名，就没有规则匹配，结果是 404。
+      zh-CN: 请求依次经过负载均衡器、节点和 nginx。nginx 读取 Host 请求头，把请求转发给网店的一个 Pod。不指定这个域名，就没有规则匹配，结果是 404。
 
   - ask:
       en: 'In `ingress.yaml`, add a second path below the first: `/blog`, for the Service `blog`. Apply it, and open `open http://example.com/blog/today`'
@@ -168,7 +168,7 @@ tasks:
     predict:
       - ask:
           en: Below the path `/` for the shop, you will add `/blog` for the blog, both of type Prefix. Who answers a request for `/blog/today`?
-          zh-CN: 接下来你要在商店的路径 `/` 下面，为博客加一条 `/blog`，两条的类型都是 Prefix。请求 `/blog/today` 由谁应答？
+          zh-CN: 接下来你要在网店的路径 `/` 下面，为博客加一条 `/blog`，两条的类型都是 Prefix。请求 `/blog/today` 由谁响应？
         options:
           - text:
               en: The blog, whose path is longer
@@ -180,7 +180,7 @@ tasks:
               zh-CN: 两条路径都匹配，其中最长的优先。
           - text:
               en: The shop, whose path comes first
-              zh-CN: 商店，因为它的路径写在前面
+              zh-CN: 网店，因为它的路径写在前面
             at: services/default/shop
             because:
               en: The order in the file does not matter. The longest matching path wins.
@@ -229,11 +229,11 @@ tasks:
     steps:
       - text:
           en: Apply the path `/blog` for the Service `blog`
-          zh-CN: 应用通向 Service `blog` 的路径 `/blog`
+          zh-CN: 应用指向 Service `blog` 的路径 `/blog`
         entries: [3]
       - text:
           en: Request `/blog/today` of example.com
-          zh-CN: 请求 example.com 的 `/blog/today`
+          zh-CN: 访问 example.com 的 `/blog/today`
         entries: [1]
     goal:
       - *answered
@@ -256,7 +256,7 @@ tasks:
       - when: { answer: { is: blog } }
         text:
           en: A prefix is compared by whole parts of the path, not letter by letter. Send the request, and see who answers.
-          zh-CN: 前缀是按路径的整段来比较的，不是逐个字母比较。发出请求，看看是谁响应的。
+          zh-CN: 前缀是按路径逐段比较的，不是逐个字母比较。发出请求，看看是谁响应的。
       - text:
           en: 'Change the path in the browser’s address bar to `/blogger`. The line below the page names the pod.'
           zh-CN: '把浏览器地址栏里的路径改成 `/blogger`。页面下方的那一行会给出 Pod 的名字。'
@@ -269,7 +269,7 @@ tasks:
       run: curl -H Host:example.com http://203.0.113.2/blogger
     learned:
       en: Prefix compares whole path segments, not letters. `/blogger` is not below `/blog`, so only `/` matches.
-      zh-CN: Prefix 按路径的整段比较，而不是逐个字符比较。`/blogger` 不在 `/blog` 之下，所以只有 `/` 匹配。
+      zh-CN: Prefix 按路径逐段比较，而不是逐个字符比较。`/blogger` 不在 `/blog` 之下，所以只有 `/` 匹配。
 
 debrief:
   en: An Ingress routes HTTP requests to Services by host and longest path, but only if a controller runs. The Ingress API remains but is frozen, and its successor is the Gateway API.

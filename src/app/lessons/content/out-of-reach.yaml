@@ -112,11 +112,11 @@ tasks:
 
   - ask:
       en: Send the passenger’s request again, and see where it ends. Then let the passenger through, without deleting anything.
-      zh-CN: 再发一次乘客的请求，看它停在哪里。然后让乘客通过，但不要删除任何对象。
+      zh-CN: 再发一次乘客的请求，看它停在哪里。然后让乘客连上，但不要删除任何对象。
     predict:
       - ask:
           en: 'You are about to send the request again. This time it is not refused: it gets no reply at all, and times out. Where does it fail?'
-          zh-CN: 接下来你要再发一次请求。这回不是被拒绝，而是毫无回音，直到超时。它会在哪里失败？
+          zh-CN: 接下来你要再发一次请求。这回不是被拒绝，而是毫无响应，直到超时。它会在哪里失败？
         options:
           - text:
               en: At the Service, which has no endpoint for it
@@ -131,7 +131,7 @@ tasks:
             at: pods/default/ferry-*
             because:
               en: 'A closed port answers too: the pod’s kernel refuses the connection at once.'
-              zh-CN: 端口没有程序监听也是有回音的：内核会立刻拒绝连接。
+              zh-CN: 端口没有程序监听也会有响应：内核会立刻拒绝连接。
           - text:
               en: At the NetworkPolicy
               zh-CN: 在 NetworkPolicy
@@ -160,7 +160,7 @@ tasks:
           zh-CN: 乘客需要一张船票：`$ kubectl label pod passenger ticket=valid`
     wanted:
       en: 'The request sent again, `passenger` able to reach `http://ferry`, and nothing deleted.'
-      zh-CN: '再发过一次请求，`passenger` 能访问 `http://ferry`，且没有删除任何对象。'
+      zh-CN: '已重发一次请求，`passenger` 能访问 `http://ferry`，且没有删除任何对象。'
     steps:
       - text:
           en: Send the passenger’s request again
@@ -183,7 +183,7 @@ tasks:
 
   - ask:
       en: '`night.yaml` is a second Service for the same pods. Apply it, and have the passenger request `http://night`. Work out the fault from how that fails, correct it, and try once more.'
-      zh-CN: '`night.yaml` 是同一批 Pod 的第二个 Service。应用它，让乘客请求 `http://night`。根据失败的现象判断问题，改好后再请求一次。'
+      zh-CN: '`night.yaml` 是同一批 Pod 的第二个 Service。应用它，让乘客访问 `http://night`。根据失败的现象判断问题，改好后再请求一次。'
     hints:
       - text:
           en: 'Refused, although the pods are ready: so the connection reaches a pod, and nothing listens there.'
@@ -228,7 +228,7 @@ tasks:
 
 debrief:
   en: 'A refusal is an answer: there is no ready endpoint, or nothing listens on the port. A timeout is no answer, so look for what drops the packets.'
-  zh-CN: 被拒绝也是一种回应：要么没有就绪的端点，要么端口上没有程序监听。超时则是毫无回应，要去找是谁丢掉了数据包。
+  zh-CN: 被拒绝也是一种响应：要么没有就绪的端点，要么端口上没有程序监听。超时则是毫无响应，要去查是谁丢弃了数据包。
 ability:
   en: Tell from a refusal or a timeout where to look for the cause.
   zh-CN: 根据连接是被拒绝还是超时，判断该去哪里找原因。

@@ -69,7 +69,7 @@ tasks:
               zh-CN: node-1 的地址
             because:
               en: Docker hides a container behind its host’s address. A pod network must not do that between pods.
-              zh-CN: Docker 会把容器藏在主机地址后面，而 Pod 网络在 Pod 之间不允许这样做。
+              zh-CN: Docker 会把容器藏在主机地址后面，而 Pod 之间的通信不允许这样做。
           - text:
               en: The Service’s cluster IP
               zh-CN: Service 的集群 IP

@@ -129,7 +129,7 @@ tasks:
             at: nodes//node-3
             because:
               en: A pod is bound to one node for its whole life. Nothing moves it.
-              zh-CN: Pod 一旦绑定到节点，就不会再换节点，没有谁会搬动它。
+              zh-CN: Pod 一旦绑定到节点，就不会再被移到别的节点。
           - text: node-2
             at: nodes//node-2
             right: true
@@ -142,7 +142,7 @@ tasks:
             at: kube-scheduler
             because:
               en: “Required” applies to scheduling only. No component evicts a pod whose affinity no longer holds.
-              zh-CN: “必需”只针对调度。亲和性不再满足时，没有组件会因此驱逐 Pod。
+              zh-CN: 硬性规则只针对调度。亲和性不再满足时，没有组件会因此驱逐 Pod。
         experiment:
           actions: [*remove, *relabel, { run: sleep 120 }]
           goal:
@@ -181,7 +181,7 @@ tasks:
 
 debrief:
   en: Pod affinity places a pod in the same node or zone as the pods that it selects. It is checked once, when the pod is scheduled.
-  zh-CN: Pod 亲和性把 Pod 放到它选中的那些 Pod 所在的节点或可用区。这条规则只在调度时检查一次。
+  zh-CN: Pod 亲和性让 Pod 与选中的其他 Pod 位于同一节点或可用区。这条规则只在调度时检查一次。
 ability:
   en: Place a pod beside the pods that it needs.
   zh-CN: 把 Pod 放到它所依赖的 Pod 旁边。

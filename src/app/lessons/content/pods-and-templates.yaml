@@ -36,7 +36,7 @@ setup:
 tasks:
   - ask:
       en: 'Two nginx pods listen on port 80, on the same node as the pod `neighbour`. Try to reach them from there: run `wget -qO- -T 3 localhost` inside `neighbour`.'
-      zh-CN: 两个 nginx Pod 都监听 80 端口，和 Pod `neighbour` 在同一个节点上。试着从那里访问它们：在 `neighbour` 里运行 `wget -qO- -T 3 localhost`。
+      zh-CN: 两个 nginx Pod 都监听 80 端口，和 Pod `neighbour` 在同一个节点上。试着访问它们：在 `neighbour` 里运行 `wget -qO- -T 3 localhost`。
     hints:
       - text:
           en: '`exec` runs a command in a pod. The pod’s name comes first, then `--`, then the command.'
@@ -64,7 +64,7 @@ tasks:
     predict:
       - ask:
           en: A ReplicaSet keeps a number of pods running, and makes each from a model, its template. This one keeps two pods of `nginx:1.27`. You are about to change the template’s image to `nginx:1.28`. What will happen to the two pods?
-          zh-CN: ReplicaSet 负责维持一定数量的 Pod，每个都照着它的模板来造。这里的 ReplicaSet 维持着两个 `nginx:1.27` 的 Pod。接下来你要把模板里的镜像改成 `nginx:1.28`，这两个 Pod 会怎样？
+          zh-CN: ReplicaSet 负责维持一定数量的 Pod，每个都按它的模板创建。这里的 ReplicaSet 维持着两个 `nginx:1.27` 的 Pod。接下来你要把模板里的镜像改成 `nginx:1.28`，这两个 Pod 会怎样？
         options:
           - text:
               en: New pods replace them
@@ -108,7 +108,7 @@ tasks:
     solution: *upgrade
     learned:
       en: A template is copied when a pod is created, and the pod never looks at it again.
-      zh-CN: 模板只在创建 Pod 时复制一次，之后 Pod 不会再看它。
+      zh-CN: 模板只在创建 Pod 时复制一次，之后就与 Pod 无关了。
 
   - ask:
       en: Get both pods to run 1.28.

@@ -41,7 +41,7 @@ setup:
 tasks:
   - ask:
       en: 'Three web servers are running. Stop the program in one of them, which `deploy/web` picks for you: `$ kubectl exec deploy/web -- nginx -s quit`'
-      zh-CN: 三个 Web 服务器正在运行。结束其中一个里的程序，`deploy/web` 会替你选一个：`$ kubectl exec deploy/web -- nginx -s quit`
+      zh-CN: 三个 Web 服务器正在运行。让其中一个的程序退出，`deploy/web` 会替你选一个：`$ kubectl exec deploy/web -- nginx -s quit`
     predict:
       - ask:
           en: A Deployment runs three web servers. You are about to tell the program in one of them to quit. What will take its place?
@@ -59,10 +59,10 @@ tasks:
               zh-CN: 一个新的 Pod，也许在别的节点上
             because:
               en: A pod does not end with its container, and never moves. The ReplicaSet still counted three.
-              zh-CN: 容器退出不等于 Pod 结束，Pod 也从不换节点。ReplicaSet 数到的仍然是三个。
+              zh-CN: 容器退出不等于 Pod 结束，Pod 也从不换节点。在 ReplicaSet 看来仍是三个。
           - text:
               en: Nothing, as it quit without an error
-              zh-CN: 不会有接替者，因为它是正常退出的
+              zh-CN: 无需接替，因为它是正常退出的
             because:
               en: A web server should always run, so the kubelet restarts it however it ended.
               zh-CN: Web 服务器应该一直运行，所以不管它是怎么结束的，kubelet 都会重启它。
@@ -105,13 +105,13 @@ tasks:
           zh-CN: 有新的 Pod 了，但并不是因为你删除了某个 Pod。请用 `$ kubectl delete pod NAME` 只删除 Pod。
       - text:
           en: It works as with the pods of your site. Tab completes a long name.
-          zh-CN: 和删除你的网站的 Pod 一样。名字太长，可以按 Tab 补全。
+          zh-CN: 和删除你网站的 Pod 一样。名字太长，可以按 Tab 补全。
       - text:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
     wanted:
       en: One pod of `web` deleted, and replaced by a new one.
-      zh-CN: 删除 `web` 的一个 Pod，并由新的 Pod 顶替。
+      zh-CN: 删除 `web` 的一个 Pod，等新的 Pod 补上。
     goal:
       - output:
           of: kubectl get events --field-selector reason=SuccessfulCreate -o name
@@ -177,7 +177,7 @@ tasks:
       run: kubectl delete deployment web
     learned:
       en: 'Nothing asks for pods any more. Deleting a Deployment is enough, because the garbage collector follows the owners: first to the ReplicaSet, then to its pods.'
-      zh-CN: 现在没有谁再需要这些 Pod。只删 Deployment 就够了，垃圾收集器会沿着属主往下清理：先是 ReplicaSet，然后是它的 Pod。
+      zh-CN: 现在这些 Pod 不会再重建了。只删 Deployment 就够了，垃圾收集器会沿着属主往下清理：先是 ReplicaSet，然后是它的 Pod。
 
 debrief:
   en: The kubelet restarts a container, a ReplicaSet replaces a pod, and a Deployment replaces a ReplicaSet. A replacement starts empty, which only a stateless application does not mind.

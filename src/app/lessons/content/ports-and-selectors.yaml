@@ -5,7 +5,7 @@ title:
   zh-CN: 端口与选择算符
 about:
   en: The selector says which pods a Service reaches, and targetPort says on which port.
-  zh-CN: 选择算符决定 Service 通向哪些 Pod，targetPort 决定通向哪个端口。
+  zh-CN: 选择算符决定 Service 指向哪些 Pod，targetPort 决定指向哪个端口。
 view: { name: cluster, layers: [labels, addresses] }
 
 files:
@@ -121,7 +121,7 @@ tasks:
             at: services/default/web
             because:
               en: Nobody compares a `targetPort` number with the pod’s `containerPort`. Both pods became endpoints.
-              zh-CN: 没有谁会拿 `targetPort` 的数字去核对 Pod 的 `containerPort`，两个 Pod 都成了端点。
+              zh-CN: 集群不会拿 `targetPort` 的数字去核对 Pod 的 `containerPort`，两个 Pod 都成了端点。
           - text:
               en: 'At a web pod: it refuses the connection'
               zh-CN: 在 web Pod：它拒绝连接
@@ -248,7 +248,7 @@ tasks:
     steps:
       - text:
           en: Make `web:9000` lead to the pods
-          zh-CN: 让 `web:9000` 通到 Pod
+          zh-CN: 让 `web:9000` 指向 Pod
         goal:
           objects: { kind: service, name: web, where: { 'spec.ports[*].port': 9000, 'spec.ports[*].targetPort': { matches: ^(http|8080)$ } } }
       - text:
@@ -263,7 +263,7 @@ tasks:
       - run: kubectl exec client -- wget -qO- -T 3 web:9000
     learned:
       en: 'A Service’s address answers only on its own `port`. A call to it on the pods’ port times out: `kubectl exec client -- wget -qO- -T 3 web:8080`'
-      zh-CN: Service 的地址只在它自己的 `port` 上应答。拿 Pod 的端口去访问它，只会超时：`kubectl exec client -- wget -qO- -T 3 web:8080`
+      zh-CN: Service 的地址只在它自己的 `port` 上响应。拿 Pod 的端口去访问它，只会超时：`kubectl exec client -- wget -qO- -T 3 web:8080`
 
 debrief:
   en: Clients call `port`, and the Service forwards to `targetPort` on the pods that its selector matches. If a connection is refused, check first whether there are endpoints, and then their port.

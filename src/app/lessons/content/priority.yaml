@@ -5,7 +5,7 @@ title:
   zh-CN: 优先级与抢占
 about:
   en: See what the scheduler does when an important pod finds no room.
-  zh-CN: 重要的 Pod 找不到空间时，看看调度器会怎么做。
+  zh-CN: 重要的 Pod 哪里都放不下时，看看调度器会怎么做。
 cluster:
   nodes: 3
 view: { name: cluster, layers: [requests] }
@@ -81,7 +81,7 @@ tasks:
       zh-CN: '`shop` 的优先级来自名为 `high` 的 PriorityClass。应用 `preemption.yaml`，留意其他几个 Pod。'
     wanted:
       en: The pod `shop` scheduled, with the file and the other pods unchanged.
-      zh-CN: 在文件和其他 Pod 都不改动的情况下，Pod `shop` 完成调度。
+      zh-CN: 不改动文件和其他 Pod，让 Pod `shop` 完成调度。
     goal:
       - &placed
         objects: { kind: pod, name: shop, where: { spec.nodeName: node-2 } }
@@ -99,7 +99,7 @@ tasks:
             at: pods/default/db
             because:
               en: It would free the most, but its priority equals that of `shop`. Only a pod of lower priority can be preempted.
-              zh-CN: 它能腾出的空间最多，但优先级和 `shop` 相同。只有优先级更低的 Pod 才会被抢占。
+              zh-CN: 它能腾出的资源最多，但优先级和 `shop` 相同。只有优先级更低的 Pod 才会被抢占。
           - text:
               en: '`mail`: priority 10, 3 CPUs'
               zh-CN: '`mail`：优先级 10，3 个 CPU'
@@ -107,14 +107,14 @@ tasks:
             right: true
             because:
               en: Removing `mail` or `report` would make room, and `mail` has the lower priority.
-              zh-CN: 去掉 `mail` 或 `report` 都能腾出空间，而 `mail` 的优先级更低。
+              zh-CN: 去掉 `mail` 或 `report` 都能腾出资源，而 `mail` 的优先级更低。
           - text:
               en: '`report`: priority 100, 2.5 CPUs'
               zh-CN: '`report`：优先级 100，2.5 个 CPU'
             at: pods/default/report
             because:
               en: It is the smallest that would do, but the scheduler compares the victims’ priorities, not their sizes.
-              zh-CN: 在腾得出足够空间的 Pod 里，它是最小的，但调度器比较的是被抢占者的优先级，而不是大小。
+              zh-CN: 在腾得出足够资源的 Pod 里，它是最小的，但调度器比较的是被抢占者的优先级，而不是大小。
         experiment:
           actions: *shop
           goal: [*placed, { objects: { kind: pod, name: mail, count: 0 } }]
@@ -124,7 +124,7 @@ tasks:
           - { apply: preemption.yaml }
     learned:
       en: The first attempt found no room, so the scheduler preempted `mail`. Once that had terminated, another attempt chose node-2.
-      zh-CN: 第一次尝试找不到空间，于是调度器抢占了 `mail`。等它终止后，再次尝试选中了 node-2。
+      zh-CN: 第一次哪里都放不下，于是调度器抢占了 `mail`。等它终止后再次调度，选中了 node-2。
 
   - ask:
       en: Start `shop-2`, with the same priority and a request of 3 CPUs, and follow the decision.
@@ -156,7 +156,7 @@ tasks:
         - { from: 'cpu: "2"', to: 'cpu: "3"' }
     learned:
       en: 'This time `report` had to go. A preempted pod is deleted, not moved: only a controller would create another.'
-      zh-CN: 这次让位的是 `report`。被抢占的 Pod 是被删除，而不是被搬走；只有控制器才会再创建一个。
+      zh-CN: 这次让位的是 `report`。被抢占的 Pod 会被删除，而不是搬走；只有控制器才会再创建一个。
 
   - ask:
       en: Start one more of that size, `shop-3`.
@@ -186,8 +186,8 @@ tasks:
 
 debrief:
   en: A pod that fits nowhere can preempt pods of lower priority, the lowest first. Priority decides who gets the room, but does not create any.
-  zh-CN: 哪里都放不下的 Pod 可以抢占优先级更低的 Pod，从最低的开始。优先级只决定空间归谁，并不能创造空间。
+  zh-CN: 哪里都放不下的 Pod 可以抢占优先级更低的 Pod，从最低的开始。优先级只决定资源归谁，并不能增加资源。
 ability:
   en: Let an important pod take the place of less important ones.
-  zh-CN: 让重要的 Pod 抢占次要 Pod 的位置。
+  zh-CN: 让重要的 Pod 抢占次要 Pod 的资源。
 docs: /docs/concepts/scheduling-eviction/pod-priority-preemption/

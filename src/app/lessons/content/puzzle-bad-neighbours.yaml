@@ -117,7 +117,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=web, where: { spec.affinity.podAntiAffinity.preferredDuringSchedulingIgnoredDuringExecution: { exists: true } } } }
         text:
           en: A preference never leaves a pod Pending. Only a required rule does.
-          zh-CN: 偏好不会让 Pod 停在 Pending，只有必需的规则才会。
+          zh-CN: 偏好不会让 Pod 停在 Pending，只有硬性规则才会。
       - when:
           any:
             - objects: { kind: pods, selector: app=web, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[0].topologyKey': { exists: true, not: kubernetes.io/hostname } } }
@@ -132,7 +132,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-2, spec.affinity: { exists: true } } } }
         text:
           en: 'A pod is still next to `noisy`. Check that a required entry selects `app: noisy`. A `labelSelector` that demands both `web` and `noisy` matches no pod.'
-          zh-CN: '还有 Pod 和 `noisy` 在一起。检查必需的规则里是否有一项选中了 `app: noisy`。一个 `labelSelector` 如果同时要求 `web` 和 `noisy`，就选不中任何 Pod。'
+          zh-CN: '还有 Pod 和 `noisy` 在一起。检查硬性规则里是否有一项选中了 `app: noisy`。一个 `labelSelector` 如果同时要求 `web` 和 `noisy`，就选不中任何 Pod。'
       - text:
           en: 'Under `affinity.podAntiAffinity`, write two entries in `requiredDuringSchedulingIgnoredDuringExecution`, for `app: web` and `app: noisy`. Both need `topologyKey: kubernetes.io/hostname`.'
           zh-CN: '在 `affinity.podAntiAffinity` 的 `requiredDuringSchedulingIgnoredDuringExecution` 下写两项，分别选择 `app: web` 和 `app: noisy`，都带上 `topologyKey: kubernetes.io/hostname`。'
@@ -214,7 +214,7 @@ tasks:
 
 debrief:
   en: Anti-affinity can keep a pod away from its own replicas and from any other pods. A required rule leaves a pod Pending when no node is left, however much room there is.
-  zh-CN: 反亲和性既能让 Pod 避开自己的副本，也能避开别的 Pod。没有节点可选时，必需的规则会让 Pod 停在 Pending，资源再多也没用。
+  zh-CN: 反亲和性既能让 Pod 避开自己的副本，也能避开别的 Pod。没有节点可选时，硬性规则会让 Pod 停在 Pending，资源再多也没用。
 ability:
   en: Keep pods away from each other, and from a noisy neighbour.
   zh-CN: 让 Pod 彼此分开，也远离会干扰它们的 Pod。

@@ -106,13 +106,13 @@ tasks:
     hints:
       - text:
           en: A requirement only says yes or no. To rank the nodes by `price`, give them points with preferred node affinity.
-          zh-CN: 必需的规则只分行与不行。要按 `price` 给节点排先后，就用偏好的节点亲和性给它们加分。
+          zh-CN: 硬性规则只分行与不行。要按 `price` 给节点排先后，就用节点亲和性的偏好规则加分。
       - when:
           - objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
           - objects: { kind: pods, selector: app=worker, where: { spec.nodeName: node-2 }, count: 2 }
         text:
           en: The cheapest node has room for two pods, and your requirement leaves the third no other node.
-          zh-CN: 最便宜的节点只放得下两个 Pod，而你写的必需规则没给第三个留别的去处。
+          zh-CN: 最便宜的节点只放得下两个 Pod，而你写的硬性规则没给第三个留别的去处。
       - when: { objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable }, count: 3 } }
         text:
           en: No node can take any of the pods. The nodes’ label is `price`, with the values `low`, `medium` and `high`.
@@ -206,7 +206,7 @@ tasks:
 
 debrief:
   en: Preferred node affinity ranks the nodes and leaves a way out when the best one is full. Its points compete with the other scores, so the gap between the weights matters.
-  zh-CN: 偏好的节点亲和性给节点排出先后，首选节点满了也还有退路。它的得分要和其他得分相加比较，所以权重之间的差距很重要。
+  zh-CN: 节点亲和性的偏好给节点排出先后，首选节点满了也还有退路。它的得分要和其他得分相加比较，所以权重之间的差距很重要。
 ability:
   en: Rank nodes with preferred node affinity.
   zh-CN: 用节点亲和性的偏好规则给节点排出先后。

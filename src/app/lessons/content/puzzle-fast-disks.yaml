@@ -203,7 +203,7 @@ tasks:
 
 debrief:
   en: The scheduler picks at random among nodes with the same score, so one good result proves nothing. Required node affinity takes the wrong nodes out of the draw.
-  zh-CN: 得分相同时，调度器会随机挑一个节点，所以一次放对说明不了问题。必需的节点亲和性让不合适的节点根本进不了候选。
+  zh-CN: 得分相同时，调度器会随机挑一个节点，所以一次放对说明不了问题。硬性节点亲和性会直接排除不合适的节点。
 ability:
   en: Rule out the wrong nodes, so that a placement is no matter of luck.
   zh-CN: 排除不合适的节点，让调度结果不靠运气。

@@ -138,7 +138,7 @@ tasks:
             placement: { selector: app=shop, nodes: { node-2: 1, node-3: 1 }, pending: 1 }
         unmet:
           - en: The priority of `shop` is not above that of `report`. A pod cannot preempt one of equal or higher priority.
-            zh-CN: '`shop` 的优先级不比 `report` 的高。Pod 抢占不了优先级相同或更高的 Pod。'
+            zh-CN: '`shop` 的优先级不比 `report` 高。Pod 抢占不了优先级相同或更高的 Pod。'
           - null
       - text:
           en: '`db` runs; no `nodeSelector` or node affinity; the rest is unchanged'
@@ -187,7 +187,7 @@ tasks:
           - en: A container has been added to the pods.
             zh-CN: Pod 里多了容器。
           - en: The `shop` pods could not have preempted `report`, so it was moved in another way.
-            zh-CN: '`shop` Pod 抢占不了 `report`，说明它是用别的办法移走的。'
+            zh-CN: '`shop` Pod 抢占不了 `report`，说明后者是用别的办法移走的。'
       - text:
           en: New pods land the same way
           zh-CN: 重新创建的 Pod 也落在同样的位置
@@ -218,7 +218,7 @@ tasks:
           zh-CN: 腾出来的节点放得下两个 Pod。请让 `shop` Pod 彼此分开。
       - text:
           en: 'Set `priorityClassName: high`, and add required `podAntiAffinity` against `app: shop` with `topologyKey: kubernetes.io/hostname`.'
-          zh-CN: '写上 `priorityClassName: high`，再加一条必需的 `podAntiAffinity` 来避开 `app: shop`，并带上 `topologyKey: kubernetes.io/hostname`。'
+          zh-CN: '写上 `priorityClassName: high`，再加一条硬性的 `podAntiAffinity` 来避开 `app: shop`，并带上 `topologyKey: kubernetes.io/hostname`。'
     solution:
       apply: shop.yaml
       replace:
@@ -317,7 +317,7 @@ tasks:
 
 debrief:
   en: A pod can preempt only pods of strictly lower priority, and the scheduler picks the least important victims. Preemption makes room, but the pod’s other rules still apply.
-  zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会优先抢占最不重要的。抢占只负责腾出位置，Pod 的其他规则依然有效。
+  zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会优先抢占最不重要的。抢占只负责腾出资源，Pod 的其他规则依然有效。
 ability:
   en: Choose a priority that preempts only the pods that you can spare.
   zh-CN: 选出合适的优先级，只抢占可以让位的 Pod。

@@ -5,7 +5,7 @@ title:
   zh-CN: 谜题：专用节点
 about:
   en: Get a pod past one taint, but not past another.
-  zh-CN: 让 Pod 越过一个污点，但不越过另一个。
+  zh-CN: 让 Pod 容忍一个污点，但不容忍另一个。
 cluster:
   # With this seed, the ties of the lucky near misses go the right way.
   seed: 6
@@ -180,7 +180,7 @@ tasks:
 
 debrief:
   en: A toleration opens a node, and a selector or affinity leads the pod there. Tolerate only the taint that you mean, because the others are there for a reason.
-  zh-CN: 容忍度只是打开节点的门，把 Pod 引过去要靠选择算符或亲和性。只容忍你需要的那个污点，别的污点自有它的用处。
+  zh-CN: 容忍度只是允许 Pod 进入节点，把它引过去要靠选择算符或亲和性。只容忍你需要的那个污点，别的污点自有它的用处。
 ability:
   en: Lead a pod to a tainted node, and tolerate only the taint that you mean.
   zh-CN: 把 Pod 引到有污点的节点上，且只容忍该容忍的污点。

@@ -92,7 +92,7 @@ tasks:
     hints:
       - text:
           en: Compare the columns of the nodes. What does node-2 have more of than both others?
-          zh-CN: 比较各节点的柱子：node-2 的哪种资源比另外两个都多？
+          zh-CN: 比较各节点的柱状图：node-2 的哪种资源比另外两个都多？
       - when: { objects: { kind: pods, selector: app=cache, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
         text:
           en: A pod fits nowhere. The requests of all three together must fit on node-2.
@@ -150,7 +150,7 @@ tasks:
 
 debrief:
   en: A node is ruled out if its unreserved room is less than the pod requests. Each pod that is placed reserves its share, so the next one finds less.
-  zh-CN: 节点上未被预留的资源少于 Pod 的请求值，它就会被排除。每放入一个 Pod 都会预留一份，留给下一个的就更少。
+  zh-CN: 未被预留的资源少于 Pod 的请求值，节点就会被排除。每放入一个 Pod 都会预留一份，留给下一个的就更少。
 ability:
   en: Work out from its requests where a pod will fit.
   zh-CN: 根据资源请求算出 Pod 放得进哪些节点。

@@ -134,7 +134,7 @@ tasks:
         at: pods/default/no-numbers
         because:
           en: It requested nothing, so all that it uses is above its request.
-          zh-CN: 它什么都没请求，所以用到的每一点内存都超出了请求值。
+          zh-CN: 它没写资源请求，所以用到的每一点内存都超出了请求值。
         right: true
     experiment:
       actions:
@@ -152,7 +152,7 @@ tasks:
 
   - ask:
       en: '`busy.yaml` tries to use two whole CPUs. Give it a CPU limit of `500m`, half a CPU, and apply it. Wait until `kubectl top pod busy` shows what it gets: at first it says NotFound, because the pod has not been measured yet.'
-      zh-CN: '`busy.yaml` 想用满两个 CPU。把它的 CPU 限制设为 `500m`（半个 CPU）并应用，等 `kubectl top pod busy` 显示出它实际得到多少：刚开始还没有采集到数据，它会报 NotFound。'
+      zh-CN: '`busy.yaml` 想用满两个 CPU。把它的 CPU 限制设为 `500m`（半个 CPU）并应用，等 `kubectl top pod busy` 显示出实际用量。刚开始还没有采集到数据，命令会报 NotFound。'
     hints:
       - text:
           en: '`limits` is written like `requests` above it: `limits: { cpu: 500m }`'
@@ -163,7 +163,7 @@ tasks:
           zh-CN: Pod `busy` 的 CPU 限制不是 `500m`，而应用文件改不了已有 Pod 的资源限制。先输入 `$ kubectl delete pod busy`，再应用一次。
     wanted:
       en: A running pod `busy` with a CPU limit of `500m`, until it has been measured.
-      zh-CN: CPU 限制值为 `500m` 的 Pod `busy` 在运行，直到测出它的用量。
+      zh-CN: 运行 CPU 限制值为 `500m` 的 Pod `busy`，直到测出它的用量。
     clues:
       objects: { kind: pod, name: busy, where: { 'spec.containers[0].resources.limits.cpu': { quantity: 500m } } }
     goal:
@@ -261,7 +261,7 @@ tasks:
 
 debrief:
   en: A request reserves room on a node, and pods that use more than they requested are evicted first. At its CPU limit a container is slowed down, and at its memory limit it is killed.
-  zh-CN: 资源请求在节点上预留位置，用量超出请求值的 Pod 会先被驱逐。容器达到 CPU 限制会被限流，达到内存限制则会被杀死。
+  zh-CN: 资源请求在节点上预留资源，用量超出请求值的 Pod 会先被驱逐。容器达到 CPU 限制会被限流，达到内存限制则会被杀死。
 ability:
   en: Set requests and limits, and say what happens at each.
   zh-CN: 设置资源请求和资源限制，并说出超过它们会怎样。

@@ -51,7 +51,7 @@ setup:
 tasks:
   - ask:
       en: 'Four pods run nginx 1.27. Change the image to `nginx:1.28` in `servers.yaml` and apply it. Then click **Browser**, and see which version answers.'
-      zh-CN: '四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里把镜像改成 `nginx:1.28` 并应用。然后点击 **浏览器**，看看是哪个版本在应答。'
+      zh-CN: '四个 Pod 运行着 nginx 1.27。在 `servers.yaml` 里把镜像改成 `nginx:1.28` 并应用。然后点击 **浏览器**，看看是哪个版本在响应。'
     hints:
       - text:
           en: 'The image is in the pod template. Change that line to `image: nginx:1.28`, and apply.'
@@ -70,7 +70,7 @@ tasks:
       replace: [{ from: 'nginx:1.27', to: 'nginx:1.28' }]
     learned:
       en: 'A changed template gets its own ReplicaSet, which grew while the old one shrank. A failed visit, shown in red, met a pod that was starting or stopping; the next lesson is about that. `open http://172.18.0.2:30080`'
-      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新的逐步扩容，旧的逐步缩容。如果有标红的失败访问，那是请求碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
+      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新的逐步扩容，旧的逐步缩容。如果有请求失败（标红），那是碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
 
   - ask:
       en: 'Now make a typo: use a version that does not exist, such as `nginx:1.82`, and apply it. Wait until a new pod shows **ImagePullBackOff**: its node could not download the image, and will try again later.'
@@ -206,7 +206,7 @@ tasks:
       replace: [{ from: "replicas: 4\n", to: "replicas: 4\n  strategy:\n    rollingUpdate:\n      maxUnavailable: 0\n" }]
     learned:
       en: 'Now an old pod goes only after a new one is ready, which takes room for an extra pod. After a real rollback, fix the file too: it is what people will apply.'
-      zh-CN: 现在要等新 Pod 就绪，旧 Pod 才会撤走，代价是需要多一个 Pod 的空间。实际回滚之后，记得把文件也改好，因为大家以后应用的是它。
+      zh-CN: 现在要等新 Pod 就绪，旧 Pod 才会撤走，代价是要多占一个 Pod 的资源。实际回滚之后，记得把文件也改好，因为大家以后还会应用它。
 
 debrief:
   en: A Deployment replaces its pods step by step, within `maxSurge` and `maxUnavailable`. A bad version stalls the rollout, and it stays stalled until you roll back or apply a good one.

@@ -136,7 +136,7 @@ tasks:
             at: nodes//node-3
             because:
               en: Being idle does not count. The scheduler adds up what pods request, not what they use.
-              zh-CN: 空闲与否并不算数。调度器计算的是 Pod 请求了多少，而不是用了多少。
+              zh-CN: 是否空闲并不重要。调度器计算的是 Pod 请求了多少，而不是用了多少。
         experiment:
           actions: &lower
             apply: report.yaml

@@ -59,7 +59,7 @@ tasks:
       zh-CN: 复制一个页面进去：`docker cp index.html web:/usr/share/nginx/html/index.html`。然后访问它：`curl localhost:8080`
     wanted:
       en: The copied page, fetched with `curl`.
-      zh-CN: 用 `curl` 取到复制进去的页面。
+      zh-CN: 用 `curl` 访问复制进去的页面。
     steps:
       - text:
           en: Copy the page into the container
@@ -68,7 +68,7 @@ tasks:
           output: { of: 'docker exec web cat /usr/share/nginx/html/index.html', contains: Hello }
       - text:
           en: Ask for it with `curl`
-          zh-CN: 用 `curl` 请求它
+          zh-CN: 用 `curl` 访问它
         entries: [1]
     goal:
       ran:
@@ -237,7 +237,7 @@ tasks:
 
 debrief:
   en: A container runs as long as its main process does, and keeps its own files until it is removed. Use `-p` to reach it from outside, and `-v` for files that must outlive it.
-  zh-CN: 主进程运行多久，容器就运行多久；容器自己的文件则保留到它被删除为止。要从外面访问它就用 `-p`，要让文件在它删除后还在就用 `-v`。
+  zh-CN: 主进程运行多久，容器就运行多久；容器自己的文件则保留到它被删除为止。要从外面访问它就用 `-p`，要让文件不随它消失就用 `-v`。
 ability:
   en: Run a container with a port and a folder, and stop, start and enter it.
   zh-CN: 运行带端口和挂载目录的容器，并停止、启动和进入它。

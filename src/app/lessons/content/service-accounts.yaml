@@ -167,7 +167,7 @@ tasks:
     solution: *bind
     learned:
       en: A RoleBinding applies only inside its namespace. Nodes are in none, so it cannot grant access to them.
-      zh-CN: RoleBinding 只在它所在的命名空间内有效。节点不属于任何命名空间，所以它授予不了访问节点的权限。
+      zh-CN: RoleBinding 只在它所在的命名空间内有效。节点不属于任何命名空间，所以无法靠它授予节点的访问权限。
 
   - ask:
       en: Give `node-reader` to `default:monitor` for the whole cluster, with a ClusterRoleBinding.

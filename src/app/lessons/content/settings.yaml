@@ -120,7 +120,7 @@ tasks:
               zh-CN: 重启之前都不会变
             because:
               en: A mounted ConfigMap is not a copy made once. It follows changes, only not at once.
-              zh-CN: 挂载的 ConfigMap 不是一次性的副本。它会跟着变，只是没那么快。
+              zh-CN: 挂载的 ConfigMap 不是只复制一次。文件会跟着变，只是没那么快。
         experiment:
           actions:
             - &green

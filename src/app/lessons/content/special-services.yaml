@@ -251,7 +251,7 @@ tasks:
       - run: kubectl exec client -- nslookup archive.default.svc.cluster.local
     learned:
       en: DNS returns the address that you wrote, and the client connects straight to it. Nothing can translate a port on the way, so `port` and `targetPort` must be equal.
-      zh-CN: DNS 直接返回你写的地址，客户端直连过去。途中没有谁能转换端口，所以 `port` 和 `targetPort` 必须相同。
+      zh-CN: DNS 直接返回你写的地址，客户端直连过去。途中无法转换端口，所以 `port` 和 `targetPort` 必须相同。
 
   - ask:
       en: 'A partner has a name, example.com, but no fixed address. In `partner.yaml`, add `type: ExternalName`, and that name as `externalName`. Apply it, and call `partner` from `client`.'

@@ -5,7 +5,7 @@ title:
   zh-CN: 磨坊停工了
 about:
   en: Three ways a container can fail to run, and where to find the reason for each.
-  zh-CN: 容器跑不起来的三种情形，以及各自的原因留在哪里。
+  zh-CN: 容器跑不起来的三种情形，以及分别到哪里查原因。
 cluster:
   nodes: 2
 view: apps
@@ -70,7 +70,7 @@ tasks:
       - when: { not: { objects: { kind: deployment, name: mill, where: { 'spec.template.spec.containers[0].env[*].valueFrom.secretKeyRef': { exists: true } } } } }
         text:
           en: '`mill` no longer asks for what it was missing. Apply `mill.yaml` as it was, and create the missing object instead.'
-          zh-CN: '`mill` 不再引用它缺少的那样东西了。请把 `mill.yaml` 恢复原样并应用，再把缺少的对象创建出来。'
+          zh-CN: '`mill` 不再引用缺少的那个对象了。请把 `mill.yaml` 恢复原样并应用，再把缺少的对象创建出来。'
       - text:
           en: Type `$ kubectl create secret generic storehouse --from-literal=grain=rye`
           zh-CN: 输入 `$ kubectl create secret generic storehouse --from-literal=grain=rye`
@@ -153,7 +153,7 @@ tasks:
           zh-CN: 它要用 150 MB 以上的内存。调高 `limits` 下的 `memory`，比如改成 `200Mi`。
     wanted:
       en: One pod of `mill` that keeps running with `150M`.
-      zh-CN: '`mill` 有一个用 `150M` 也能持续运行的 Pod。'
+      zh-CN: '改用 `150M` 后，`mill` 有一个持续运行的 Pod。'
     steps:
       - text:
           en: Apply the file with `150M`

@@ -97,7 +97,7 @@ tasks:
       - when: { objects: { kind: deployment, name: web, count: 0 } }
         text:
           en: 'The Deployment `web` itself is gone, so nothing replaces its pod. Create it again: `$ kubectl create deployment web --image=nginx:1.27`'
-          zh-CN: Deployment `web` 本身被删除了，也就没有谁来补建它的 Pod。重新创建它：`$ kubectl create deployment web --image=nginx:1.27`
+          zh-CN: Deployment `web` 本身被删除了，它的 Pod 也就不会补建。重新创建它：`$ kubectl create deployment web --image=nginx:1.27`
       - text:
           en: The pod of `web` has the label `app=web`.
           zh-CN: '`web` 的 Pod 带有 `app=web` 标签。'

@@ -67,11 +67,11 @@ tasks:
 
   - ask:
       en: 'Call the Service, and note which pod answers. This loop does so six times: `$ kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
-      zh-CN: 访问这个 Service，注意是哪个 Pod 应答的。这个循环会连续访问六次：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
+      zh-CN: 访问这个 Service，注意是哪个 Pod 响应的。这个循环会连续访问六次：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
     predict:
       - ask:
           en: One client will send six requests to this Service, one after another. Three pods stand behind it. Which of them answer?
-          zh-CN: 同一个客户端将向这个 Service 连续发六次请求，Service 后面有三个 Pod。由谁来应答？
+          zh-CN: 同一个客户端将向这个 Service 连续发六次请求，Service 后面有三个 Pod。由谁来响应？
         options:
           - text:
               en: All three, strictly in turn
@@ -91,7 +91,7 @@ tasks:
             right: true
             because:
               en: The node draws again for each connection, so one pod may answer twice in a row.
-              zh-CN: 节点为每个连接重新抽选，所以同一个 Pod 可能连续应答两次。
+              zh-CN: 节点为每个连接重新随机选，所以同一个 Pod 可能连续响应两次。
         experiment:
           actions:
             run: kubectl exec client -- sh -c 'for i in $(seq 20); do wget -qO- 10.96.0.80; done | grep Hostname | uniq | wc -l'
@@ -101,7 +101,7 @@ tasks:
     hints:
       - text:
           en: The loop must run inside the pod, so keep the single quotes. Each answer names its pod after `Hostname`.
-          zh-CN: 循环要在 Pod 里运行，所以别漏掉单引号。每个响应的 `Hostname` 后面是应答的 Pod。
+          zh-CN: 循环要在 Pod 里运行，所以别漏掉单引号。每个响应的 `Hostname` 后面是响应的 Pod。
     wanted:
       en: Answers to `wget` from 10.96.0.80.
       zh-CN: 用 `wget` 访问 10.96.0.80 并得到响应。
@@ -145,7 +145,7 @@ tasks:
       - *six
     learned:
       en: Now one pod answers every time. The client’s node remembers the choice until the client has been silent for three hours, or the pod goes.
-      zh-CN: 现在每次都是同一个 Pod 应答。客户端所在的节点会记住这个选择，直到客户端三小时没有请求，或者那个 Pod 消失。
+      zh-CN: 现在每次都是同一个 Pod 响应。客户端所在的节点会记住这个选择，直到客户端三小时没有请求，或者那个 Pod 消失。
 
 debrief:
   en: 'A cluster IP can be chosen when the Service is created, but never changed. Each connection goes to a random pod, unless `sessionAffinity: ClientIP` ties the client’s address to one.'

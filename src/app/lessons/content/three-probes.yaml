@@ -63,7 +63,7 @@ setup:
 tasks:
   - ask:
       en: 'The kubelet asks each shop pod for `/index.html` as a **readiness** probe. Remove that page from one pod, and watch the Service: `$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`'
-      zh-CN: kubelet 不断向商店的每个 Pod 请求 `/index.html`，这是**就绪探针**。删掉其中一个 Pod 的这个页面，观察 Service：`$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
+      zh-CN: kubelet 不断向网店的每个 Pod 请求 `/index.html`，这是**就绪探针**。删掉其中一个 Pod 的这个页面，观察 Service：`$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
     predict:
       - ask:
           en: Two pods stand behind a Service. You are about to break one, so that its readiness probe fails from then on. What happens to it?
@@ -102,7 +102,7 @@ tasks:
           zh-CN: 在终端里输入这条命令，然后等探针连续失败三次。
     wanted:
       en: One shop pod without its page, and no other probe yet.
-      zh-CN: 商店的一个 Pod 没有了页面，此时还不加别的探针。
+      zh-CN: 删掉网店某个 Pod 的页面，暂不添加别的探针。
     goal:
       - objects: { kind: events, where: { message: { matches: 'Readiness probe failed.*404' } } }
       - objects:
@@ -126,7 +126,7 @@ tasks:
           zh-CN: 把最后三行连同缩进复制一份，再把复制出来的那个改名为 `livenessProbe`。
     wanted:
       en: Ready shop pods with both probes on `/index.html` and port 80, every 3 seconds.
-      zh-CN: 商店的 Pod 都已就绪，两种探针都是每 3 秒检查一次 80 端口的 `/index.html`。
+      zh-CN: 网店的 Pod 都已就绪，两种探针都是每 3 秒检查一次 80 端口的 `/index.html`。
     goal:
       objects:
         kind: pods
@@ -168,7 +168,7 @@ tasks:
     solution: *break
     learned:
       en: 'The kubelet started a new container from the image, so the page is back. Use liveness only for faults that a restart cures: a database that is down is not one.'
-      zh-CN: kubelet 用镜像启动了一个新容器，页面也就回来了。存活探针只该检查重启能解决的故障；数据库连不上，重启应用程序的容器是没有用的。
+      zh-CN: kubelet 用镜像启动了一个新容器，页面也就恢复了。存活探针只该检查重启能解决的故障；数据库连不上，重启应用程序的容器是没有用的。
 
   - ask:
       en: The server in `slow.yaml` is healthy, but needs 30 seconds before it listens. It has both probes. Apply it as it is, and watch its pod.

@@ -5,7 +5,7 @@ title:
   zh-CN: 连接三层应用
 about:
   en: Tell a front end where its API is, and the API where its database is. Follow a visit through them, and repair a wrong host and a wrong password.
-  zh-CN: 告诉前端 API 在哪里，告诉 API 数据库在哪里，跟着一次访问走过各层，修好写错的主机名和密码。
+  zh-CN: 告诉前端 API 在哪里，告诉 API 数据库在哪里，跟踪一个请求经过各层，修好写错的主机名和密码。
 view: apps
 cluster: { behaviorVersion: 7 }
 
@@ -197,7 +197,7 @@ tasks:
           zh-CN: '写成 `value: http://api:8080`，再点击**应用**。'
     wanted:
       en: Ready pods of `front`, whose `API_URL` has the name and the port of the API’s Service.
-      zh-CN: '`front` 的 Pod 已就绪，且 `API_URL` 里是 API 的 Service 的名字和端口。'
+      zh-CN: '`front` 的 Pod 已就绪，且 `API_URL` 写着 API 层 Service 的名字和端口。'
     goal:
       - objects:
           kind: pods
@@ -221,7 +221,7 @@ tasks:
 
   - ask:
       en: 'All pods are ready. Visit the shop as a customer would, at `open http://172.18.0.2:30080`, and follow the visit on the map.'
-      zh-CN: '所有 Pod 都已就绪。像顾客一样打开网店：`open http://172.18.0.2:30080`，并在视图中看这次访问走到了哪里。'
+      zh-CN: '所有 Pod 都已就绪。像顾客一样打开网店：`open http://172.18.0.2:30080`，并在视图中看这个请求到了哪里。'
     browser: true
     hints:
       - text:
@@ -240,7 +240,7 @@ tasks:
       - run: curl http://172.18.0.2:30080/
     learned:
       en: The error came from `front`, but `front` is sound. The visit went on to `api`, whose call to its database failed. The tier that reports an error is often not the one at fault.
-      zh-CN: 错误是 `front` 返回的，但 `front` 本身没有问题。访问继续走到了 `api`，是它对数据库的调用失败了。报告错误的那一层，往往不是出错的那一层。
+      zh-CN: 错误是 `front` 返回的，但 `front` 本身没有问题。请求已经到了 `api`，是它调用数据库时失败了。报告错误的那一层，往往不是出错的那一层。
 
   - ask:
       en: On the laptop the database was at `localhost`. In a pod, that is the pod itself. Select the red `DB_HOST` on the map to go to its line, enter the right host, and apply.
@@ -254,7 +254,7 @@ tasks:
           zh-CN: 在 `api.yaml` 里把 `localhost` 改成 `mysql`，再点击**应用**。
     wanted:
       en: In every pod of `api`, `DB_HOST` is the name of the database’s Service.
-      zh-CN: '`api` 的每个 Pod 里，`DB_HOST` 都是数据库的 Service 的名字。'
+      zh-CN: '`api` 的每个 Pod 里，`DB_HOST` 都是数据库 Service 的名字。'
     goal:
       - &host
         objects:
@@ -331,7 +331,7 @@ tasks:
       - run: curl http://172.18.0.2:30080/
     learned:
       en: The visit now passes all three tiers, and MySQL stores it. Any pod of `front` and `api` can serve it, because only the database remembers anything.
-      zh-CN: 现在访问走完了三层，并由 MySQL 保存下来。`front` 和 `api` 的任何一个 Pod 都能处理它，因为只有数据库需要记住东西。
+      zh-CN: 现在请求通过了三层，MySQL 记下了这次访问。`front` 和 `api` 的任何一个 Pod 都能处理它，因为只有数据库需要保存数据。
 
   - ask:
       en: 'Pods get replaced, for example when a node is drained. Try that on the database, with `$ kubectl delete pod -l app=mysql`'

@@ -80,7 +80,7 @@ tasks:
       zh-CN: '`spread.yaml` 里的 `maxSkew` 是各可用区之间允许的差距。应用这个文件。'
     wanted:
       en: The pod `web-4` scheduled, with the file and the other pods unchanged.
-      zh-CN: 在文件和其他 Pod 都不改动的情况下，Pod `web-4` 完成调度。
+      zh-CN: 不改动文件和其他 Pod，让 Pod `web-4` 完成调度。
     goal: &placed
       objects: { kind: pod, name: web-4, where: { spec.nodeName: node-3 } }
     solution: &fourth
@@ -94,7 +94,7 @@ tasks:
             at: nodes//node-1
             because:
               en: It has more room, and between nodes the difference would be only 1. But this rule adds up the pods of a whole zone.
-              zh-CN: 它的空间更大，按节点算也只差 1 个，但这条规则统计的是整个可用区的 Pod。
+              zh-CN: 它剩余资源更多，按节点算也只差 1 个，但这条规则统计的是整个可用区的 Pod。
           - text:
               en: Pending, at the scheduler
               zh-CN: 留在调度器，一直 Pending
@@ -158,7 +158,7 @@ tasks:
       - { apply: spread.yaml, replace: [{ from: web-5, to: web-6 }] }
     learned:
       en: 3 against 2 is allowed, but 4 against 2 is not. A zone that cannot take pods still counts, so a pod can wait although zone-a has room.
-      zh-CN: 3 比 2 可以，4 比 2 就不行。放不下 Pod 的可用区也照样参与计算，所以即使 zone-a 还有空间，Pod 也可能只能等着。
+      zh-CN: 3 比 2 可以，4 比 2 就不行。放不下 Pod 的可用区也照样参与计算，所以即使 zone-a 还放得下，Pod 也可能只能等着。
 
   - ask:
       en: Better unbalanced than not running. Start another pod, such as `web-7`, with `ScheduleAnyway` in place of `DoNotSchedule`.
@@ -185,7 +185,7 @@ tasks:
         - { from: DoNotSchedule, to: ScheduleAnyway }
     learned:
       en: 'It has a node. The constraint is now a score: it favours the zone with fewer web pods, but rejects no node. zone-b is full, so the pod goes to zone-a anyway.'
-      zh-CN: 它分到节点了。这条约束现在只用来打分：偏向 web Pod 较少的可用区，但不拒绝任何节点。zone-b 已经满了，所以 Pod 还是去了 zone-a。
+      zh-CN: 它分到节点了。这条约束现在只用来打分：偏向 web Pod 较少的可用区，但不排除任何节点。zone-b 已经满了，所以 Pod 还是去了 zone-a。
 
 debrief:
   en: A spread constraint limits the difference between zones, not the number of pods in one. `DoNotSchedule` makes it a filter, and `ScheduleAnyway` a score.

@@ -57,7 +57,7 @@ tasks:
                 - fault: { type: componentStop, component: etcd/etcd-1 }
         text:
           en: You have stopped etcd-2, which was the leader, or both followers. That comes later. Press Undo, and stop only one member without a star.
-          zh-CN: 你停掉的是原来的领导者 etcd-2，或者把两个跟随者都停过了，这是后面的任务。请点击“撤销”，只停掉一个不带星号的成员。
+          zh-CN: 你停掉的是原来的领导者 etcd-2，或者两个跟随者都停过了，这是后面的任务。请点击“撤销”，只停掉一个不带星号的成员。
       - text:
           en: Stop the member first, so that the write has to do without it.
           zh-CN: 先停掉这个成员，再看少了它写入能否完成。
@@ -159,7 +159,7 @@ tasks:
         right: true
         because:
           en: An election ends well before a request times out. But a write that went to the old leader, in the second or two before anyone noticed that it was gone, is lost and must be retried.
-          zh-CN: 选举很快就会结束，请求不至于超时。不过，在大家发现旧领导者停止之前的一两秒里，转发给它的写入会丢失，需要重试。
+          zh-CN: 选举很快就会结束，请求不至于超时。不过，在其他成员发现旧领导者停止之前的一两秒里，转发给它的写入会丢失，需要重试。
       - text:
           en: It fails at once with an error
           zh-CN: 立刻报错，写入失败
@@ -245,7 +245,7 @@ tasks:
       - run: kubectl get pods
     learned:
       en: 'One member is not a quorum, so it commits nothing, and kubectl’s requests time out. But all pods keep running: kubelets do not need etcd for that.'
-      zh-CN: 一个成员达不到法定人数，什么都提交不了，kubectl 的请求都会超时。但所有 Pod 照常运行，kubelet 做这件事不需要 etcd。
+      zh-CN: 一个成员达不到法定人数，什么都提交不了，kubectl 的请求都会超时。但所有 Pod 照常运行，kubelet 运行它们不需要 etcd。
 
   - ask:
       en: 'Start one of the two stopped members. Then check that writes work again: scale `web` to five.'

@@ -104,7 +104,7 @@ tasks:
       apply: diary.yaml
     learned:
       en: The claim and the pod are both Pending. Kubernetes does not look for disks on its nodes. It knows only those that a PersistentVolume describes.
-      zh-CN: PVC 和 Pod 都停在 Pending。Kubernetes 不会自己去节点上找磁盘，只有写成持久卷（PV）的磁盘它才知道。
+      zh-CN: PVC 和 Pod 都停在 Pending。Kubernetes 不会自己去节点上找磁盘，它只认写成持久卷（PV）的磁盘。
 
   - ask:
       en: '`volume.yaml` says where the disk is. Under `spec`, add what it offers: a `capacity.storage` of `5Gi`, and the same `storageClassName` and `accessModes` as the claim. Apply it.'

@@ -74,7 +74,7 @@ tasks:
         entries: [2]
       - text:
           en: Request the page with `curl`
-          zh-CN: 用 `curl` 请求页面
+          zh-CN: 用 `curl` 访问页面
         entries: [1]
     goal:
       - ran: { command: curl, output: { matches: 'nginx' } }
@@ -86,7 +86,7 @@ tasks:
       - run: curl http://203.0.113.2
     learned:
       en: The servers respond as before. The control plane manages workloads; it does not run them.
-      zh-CN: 它们照常应答。控制平面负责管理工作负载，并不亲自运行它们。
+      zh-CN: 它们照常响应。控制平面负责管理工作负载，并不亲自运行它们。
 
   - ask:
       en: Now scale `web` to five.
@@ -102,7 +102,7 @@ tasks:
             right: true
             because:
               en: A successful command means that the change is stored, and not that it has been carried out.
-              zh-CN: 命令成功只表示变更已经存下，不表示已经执行。
+              zh-CN: 命令成功只表示变更已经保存，不表示已经执行。
           - text:
               en: kubectl reports an error
               zh-CN: kubectl 报错
@@ -143,7 +143,7 @@ tasks:
       run: kubectl scale deployment web --replicas=5
     learned:
       en: kubectl says “scaled” as soon as the API server has stored the desired state. Acting on it is the controllers’ job, so no pod is added while they are stopped.
-      zh-CN: API 服务器一存下期望状态，kubectl 就显示“scaled”。落实它是控制器的事，所以控制器停着的时候，Pod 不会增加。
+      zh-CN: API 服务器一保存期望状态，kubectl 就显示“scaled”。具体执行是控制器的事，所以控制器停着的时候，Pod 不会增加。
 
   - ask:
       en: Start the controller manager again, and wait.
@@ -191,7 +191,7 @@ tasks:
         entries: [2]
       - text:
           en: Request the page with `curl`
-          zh-CN: 用 `curl` 请求页面
+          zh-CN: 用 `curl` 访问页面
         entries: [1, 3]
     goal:
       - fault: { type: componentStop, component: kube-apiserver }
@@ -203,12 +203,12 @@ tasks:
       - run: curl http://203.0.113.2
     learned:
       en: kubectl cannot connect, nor can the controllers, the scheduler or the kubelets. But the nodes keep their pods and their forwarding rules, so the web servers still respond.
-      zh-CN: kubectl 连不上，控制器、调度器和 kubelet 也一样。但节点保留着已有的 Pod 和转发规则，所以 Web 服务器照常应答。
+      zh-CN: kubectl 连不上，控制器、调度器和 kubelet 也一样。但节点保留着已有的 Pod 和转发规则，所以 Web 服务器照常响应。
 
 debrief:
   en: Running pods do not need the control plane, but every change does. A component that comes back compares desired and current state, and catches up by itself.
   zh-CN: 正在运行的 Pod 不依赖控制平面，但任何变更都离不开它。组件恢复后会比较期望状态与当前状态，自己把落下的工作补上。
 ability:
   en: Say what stops when a control plane component does.
-  zh-CN: 说出控制平面的某个组件停止后，什么会随之停下。
+  zh-CN: 说出控制平面的某个组件停止后，哪些功能会失效。
 docs: /docs/concepts/overview/components/

@@ -48,7 +48,7 @@ tasks:
 
   - ask:
       en: 'Ask whether you may list pods: `kubectl auth can-i list pods`. Then ask the same for the robot, by adding `--as=system:serviceaccount:default:robot`.'
-      zh-CN: 先问问你自己能不能列出 Pod：`kubectl auth can-i list pods`。再加上 `--as=system:serviceaccount:default:robot`，替 robot 问同样的问题。
+      zh-CN: 先查查你自己能不能列出 Pod：`kubectl auth can-i list pods`。再加上 `--as=system:serviceaccount:default:robot`，替 robot 也查一次。
     predict:
       - ask:
           en: No rule mentions the new account `robot`. You are about to ask the API server about its permissions. Where may `robot` list pods?
@@ -88,7 +88,7 @@ tasks:
           zh-CN: 输入 `$ kubectl auth can-i list pods --as=system:serviceaccount:default:robot`
     wanted:
       en: '`can-i list pods` asked twice: as it is, and with `--as=system:serviceaccount:default:robot`.'
-      zh-CN: 用 `can-i list pods` 问两次：一次直接问，一次带上 `--as=system:serviceaccount:default:robot`。
+      zh-CN: 用 `can-i list pods` 查两次：一次直接查，一次带上 `--as=system:serviceaccount:default:robot`。
     steps:
       - text:
           en: Ask for yourself

@@ -137,7 +137,7 @@ tasks:
               zh-CN: 没有损失，旧 Pod 会等着
             because:
               en: It waits only until the new pod counts as ready, which without a probe is at once.
-              zh-CN: 它只等到新 Pod 算作就绪为止；没有探针时，这一刻立即就到。
+              zh-CN: 它只等到新 Pod 就绪为止；没有探针时，新 Pod 启动即就绪。
           - text:
               en: The shop stays down
               zh-CN: 网店一直无法访问
@@ -151,15 +151,15 @@ tasks:
     hints:
       - text:
           en: The button is at the top right of the view. Then click the row that says “Data was lost”. Its sentence names a path that begins with `/var`.
-          zh-CN: 按钮在视图的右上方。然后点击写着“数据丢失”的那一行，里面的句子提到了一个以 `/var` 开头的路径。
+          zh-CN: 按钮在视图的右上方。然后点击写着“数据丢失”的那一行，说明里提到了一个以 `/var` 开头的路径。
     wanted:
       en: In the answer box, the path of MySQL’s data directory, as the row gives it.
-      zh-CN: 在答案框里填入 MySQL 数据目录的路径，那一行里写着。
+      zh-CN: 在答案框里填入那一行提到的 MySQL 数据目录的路径。
     goal:
       answer: { is: [/var/lib/mysql, /var/lib/mysql/] }
     learned:
       en: Red rows did not heal, or lost data. Amber ones healed after some visits had failed. Your own cluster has not changed, and **Watch** plays any row step by step.
-      zh-CN: 红色的行要么没能恢复，要么丢了数据；黄色的行损失了一些访问，随后自行恢复。你自己的集群没有任何变化，点击**观看**可以逐步播放任何一行。
+      zh-CN: 红色的行要么没能恢复，要么丢了数据；黄色的行有部分请求失败，随后自行恢复。你自己的集群没有任何变化，点击**观看**可以逐步播放任何一行。
 
   - ask:
       en: Lost data is the worst result, so begin there. Change `mysql.yaml` so that the data outlives the pod, and apply it.
@@ -200,11 +200,11 @@ tasks:
 
   - ask:
       en: '`web` stores nothing, so it can do better. Change `web.yaml` until it loses no visit at all. After each Apply, simulate the failures again to see what is left.'
-      zh-CN: '`web` 不存数据，所以可以做得更好。修改 `web.yaml`，直到它一次访问都不丢。每次应用之后都重新模拟一遍，看看还剩什么问题。'
+      zh-CN: '`web` 不存数据，所以可以做得更好。修改 `web.yaml`，直到没有任何访问失败。每次应用之后都重新模拟一遍，看看还剩什么问题。'
     hints:
       - text:
           en: Three things lose visits. No other pod answers while one is replaced, a new pod gets visits before it listens, and an old one stops while it still gets them.
-          zh-CN: 丢访问有三个原因：Pod 被替换时没有别的 Pod 顶上；新 Pod 还没监听就收到了访问；旧 Pod 还在收到访问就停止了。
+          zh-CN: 访问失败有三个原因：Pod 被替换时没有别的 Pod 顶上；新 Pod 还没监听就收到了请求；旧 Pod 还在接收请求就停止了。
       - text:
           en: 'Set `replicas: 2`. In line with `image`, add `readinessProbe: {tcpSocket: {port: 8080}}` and `lifecycle: {preStop: {sleep: {seconds: 5}}}`.'
           zh-CN: '把 `replicas` 设为 2。再与 `image` 对齐，加上 `readinessProbe: {tcpSocket: {port: 8080}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。'
@@ -242,7 +242,7 @@ tasks:
         fails: 1
     learned:
       en: It took all three. A second replica answers meanwhile, the probe keeps visits from a pod that is starting, and the pause lets traffic move away from a pod before it stops.
-      zh-CN: 三样缺一不可：第二个副本在此期间继续响应；探针不让访问落到还在启动的 Pod 上；preStop 等待让流量先撤走，Pod 再停止。
+      zh-CN: 三样缺一不可：第二个副本在替换期间继续响应；探针不让请求发到还在启动的 Pod 上；preStop 等待让流量先撤走，Pod 再停止。
 
   - ask:
       en: Simulate the failures again. One node that loses power still brings the shop down for good. **Watch** that row, and then come back. Why does the shop not recover?
@@ -279,12 +279,12 @@ tasks:
         - objects: { kind: pvc, name: data, where: { status.phase: Bound } }
     learned:
       en: No line in these files cures that. It takes a replicated or managed database. The other red row, the crowd, needs an **autoscaler**, which adds pods under load and has a lesson of its own.
-      zh-CN: 这个问题改这两个文件是解决不了的，得用带复制的数据库或托管数据库。另一个红色的行是访客暴增，它需要**自动扩缩器**按负载增加 Pod，有专门的一课来讲。
+      zh-CN: 这个问题改这两个文件是解决不了的，得用带复制的数据库或托管数据库。另一个红色的行是访客暴增，这需要**自动扩缩器**按负载增加 Pod，有专门的一课来讲。
 
 debrief:
   en: Ready pods show that an application works now, and only a failure shows whether it survives. Keep data in a claim, give a web server a second replica, a readiness probe and a pause before it stops, and know which risks remain.
   zh-CN: Pod 就绪只说明应用此刻能用，扛不扛得住要经过故障才知道。把数据放进 PVC，给 Web 服务器加上第二个副本、就绪探针和停止前的等待，并且清楚还剩下哪些风险。
 ability:
   en: Try an application against failures, and make it keep its data and lose fewer visits.
-  zh-CN: 用模拟故障检验应用，让它保住数据、少丢访问。
+  zh-CN: 用模拟故障检验应用，让它保住数据、减少访问失败。
 docs: /docs/concepts/workloads/pods/disruptions/

@@ -46,7 +46,7 @@ files:
 tasks:
   - ask:
       en: Each pod of the Job in `letters.yaml` writes one letter. Change it so that five are written, two at a time. Apply it, and watch until all are done.
-      zh-CN: '`letters.yaml` 里有一个 Job，它的每个 Pod 写一封信。把它改成一共写五封、每次同时写两封。应用后，观察到全部写完为止。'
+      zh-CN: '`letters.yaml` 里有一个 Job，它的每个 Pod 写一封信。把它改成一共写五封、每次同时写两封。应用后一直观察，直到全部写完。'
     wanted:
       en: A Job `letters` with five succeeded pods, run two at a time from its start.
       zh-CN: 名为 `letters` 的 Job 从一开始就每次运行两个 Pod，共成功五个。
@@ -58,7 +58,7 @@ tasks:
       - when: { objects: { kind: job, name: letters, where: { spec.completions: 5, spec.parallelism: 2, metadata.generation: { min: 2 } } } }
         text:
           en: The numbers are right now, but the Job did not start with them. Run `$ kubectl delete job letters`, and apply the file again.
-          zh-CN: 数字现在对了，但这个 Job 开始运行时用的不是它们。请运行 `$ kubectl delete job letters`，再应用一次文件。
+          zh-CN: 数字现在对了，但这个 Job 启动时用的是别的值。请运行 `$ kubectl delete job letters`，再应用一次文件。
       - when:
           - objects: { kind: job, name: letters }
           - not: { objects: { kind: job, name: letters, where: { spec.completions: 5, spec.parallelism: 2 } } }
@@ -83,7 +83,7 @@ tasks:
           - { apply: letters.yaml, replace: [{ from: 'parallelism: 1', to: 'parallelism: 2' }] }
     learned:
       en: In a Deployment, every container would have been restarted. A Job leaves a successful pod alone and starts the next, until it has five completions.
-      zh-CN: 换成 Deployment，容器一结束就会被重启。Job 则让成功的 Pod 就此结束，再开始下一个，直到数满五个。
+      zh-CN: 换成 Deployment，容器一结束就会被重启。Job 则让成功的 Pod 就此结束，再开始下一个，直到成功五个。
 
   - ask:
       en: The five pods are still listed, as Completed. Read the log of one of them.
@@ -155,7 +155,7 @@ tasks:
             objects: { kind: pods, selector: job-name=stamps, count: 3 }
     learned:
       en: 'With `backoffLimit: 2`, three failed pods are enough: the Job is Failed, with the reason BackoffLimitExceeded. A Job that can never succeed should not try forever.'
-      zh-CN: '`backoffLimit: 2` 时，失败三个 Pod 就到头了：Job 变为 Failed，原因是 BackoffLimitExceeded。注定失败的 Job 不该永远试下去。'
+      zh-CN: '`backoffLimit: 2` 时，三个 Pod 失败后就不再试：Job 变为 Failed，原因是 BackoffLimitExceeded。注定失败的 Job 不该永远试下去。'
 
 debrief:
   en: A Job starts pods until `completions` of them have succeeded, at most `parallelism` at a time. It gives up after `backoffLimit` retries.

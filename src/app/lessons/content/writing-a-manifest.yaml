@@ -175,7 +175,7 @@ tasks:
           zh-CN: '在编辑器里打开 `hello.yaml`，改成 `replicas: 2`，再点击**应用**。'
     wanted:
       en: A Deployment `hello` with exactly two ready pods of `hello-app`, because the applied file says so.
-      zh-CN: Deployment `hello` 正好有两个就绪的 `hello-app` Pod，副本数来自应用的文件。
+      zh-CN: Deployment `hello` 正好有两个就绪的 `hello-app` Pod，副本数通过应用文件设置。
     goal:
       - *hello
       - any:
@@ -246,7 +246,7 @@ tasks:
           zh-CN: 生成一份来对照：`$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`
     wanted:
       en: A Service `hello`, made from a file, that selects `app=hello` and whose port 80 reaches port 8080.
-      zh-CN: 用文件创建的 Service `hello` 选中 `app=hello`，它的 80 端口通向 8080 端口。
+      zh-CN: 用文件创建的 Service `hello` 选中 `app=hello`，它的 80 端口指向 8080 端口。
     goal:
       - objects: { kind: service, name: hello, where: { spec.selector.app: hello } }
       - connects: { from: run=client, to: hello, port: 80 }

@@ -98,13 +98,13 @@ tasks:
 
   - ask:
       en: The path `metadata.name` means `name` inside `metadata`. A **label** is a name tag on an object, and a **selector** is a search for labels. In `page.yaml`, add `metadata.labels.team` with the value `blue`, and apply it.
-      zh-CN: 字段可以用路径来称呼：`metadata.name` 就是 `metadata` 里的 `name`。**标签**是贴在对象上的记号，按标签查找的条件叫**选择算符**。在 `page.yaml` 里添加标签 `metadata.labels.team`，值为 `blue`，然后应用。
+      zh-CN: 字段可以用路径来表示：`metadata.name` 就是 `metadata` 里的 `name`。**标签**是贴在对象上的记号，按标签查找的条件叫**选择算符**。在 `page.yaml` 里添加标签 `metadata.labels.team`，值为 `blue`，然后应用。
     view: { name: apps, section: labels }
     hints:
       - when: &label { objects: { kind: pod, name: page, where: { metadata.labels.team: blue } } }
         text:
           en: The pod has the label, but not from the file. Write it in `page.yaml`, and apply that.
-          zh-CN: Pod 有了这个标签，但它不是文件里写的。请把它写进 `page.yaml` 并应用。
+          zh-CN: Pod 有了这个标签，但文件里没有写。请把它写进 `page.yaml` 并应用。
       - text:
           en: Do not type the dots. Each dot means a new line, two spaces further in, and `metadata` is already there.
           zh-CN: 不要照抄那些点。每个点表示另起一行，再缩进两格；`metadata` 已经有了，不用再写。
