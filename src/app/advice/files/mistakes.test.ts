@@ -88,6 +88,7 @@ test.each<[text: string, line: number, says: string]>([
   [SHOP.replace('- name: HOST', '  name: HOST'), 28, 'needs a dash'],
   [SHOP.replace('app', 'matchLabels:\n      app'), 7, 'no matchLabels'],
   [SHOP.replaceAll('app: ', 'app='), 7, 'form for the command line'],
+  [SHOP.replace('nodePort: ', 'nodePort='), 11, 'form for the command line'],
   [SHOP.replace('["sleep", "900"]', '["sleep 900"]'), 23, 'one string'],
   [SHOP.replace('["sleep", "900"]', 'sleep 900'), 23, 'one string'],
   [SHOP.replace('["sleep", "900"]', '\n        - sleep 900'), 24, 'one string'],
