@@ -100,3 +100,18 @@ test('"Skip to result" in a lesson plays an action that was given at the outcome
     expect(useWorld.getState().frame).toMatchObject({ inputIndex, result: 'done' });
   }
 });
+
+test('"Skip to result" goes on with an action that is given while the lesson decides', async () => {
+  onTestFinished(() => setGuide(undefined));
+  await world.reset(configOf(1));
+  world.setLevel('story');
+  const create = (name: string) => world.input({ type: 'kubectl', args: ['run', name, '--image=nginx:1.27'], files: [] }, false);
+  setGuide(async (isAtRest) => {
+    if (isAtRest && useWorld.getState().model.inputs.length === 1) await create('shop');
+    return isAtRest ? 'rest' : 'play';
+  });
+
+  await create('web');
+  await world.skipToResult();
+  expect(useWorld.getState().frame).toMatchObject({ inputIndex: 1, result: 'done' });
+});

@@ -148,6 +148,13 @@ async function askGuide(isAtRest: boolean): Promise<Verdict | undefined> {
   return inputs === before.inputs && position === before.position ? verdict : undefined;
 }
 
+/** Asks again if an input came while the guide decided. A skip that ended there would leave that input waiting for Play. */
+async function askGuideDuring(skip: symbol): Promise<Verdict | undefined> {
+  let verdict = await askGuide(isAtOutcome());
+  while (verdict === undefined && skipping === skip && !player.isPlaying) verdict = await askGuide(isAtLatestOutcome());
+  return verdict;
+}
+
 function holdForLesson(): void {
   pauseForInteraction();
   useWorld.setState({ stopped: 'lesson' });
@@ -405,9 +412,9 @@ export const playback = {
     // The lesson may already want to hold here.
     let verdict: Verdict | undefined = !isAtLatestOutcome() && (await askGuide(false)) === 'hold' ? 'hold' : 'play';
     // In a lesson, a skip goes on from an outcome only if the task waits for something later.
-    if ((wasUnderWay || currentGuide()) && isAtLatestOutcome() && verdict === 'play') verdict = await askGuide(true);
+    if ((wasUnderWay || currentGuide()) && isAtLatestOutcome() && verdict === 'play') verdict = await askGuideDuring(mine);
     while (verdict === 'play' && skipping === mine)
-      verdict = (await moveStory(currentGuide() ? 'next' : 'result')) ? await askGuide(isAtOutcome()) : 'rest';
+      verdict = (await moveStory(currentGuide() ? 'next' : 'result')) ? await askGuideDuring(mine) : 'rest';
     if (skipping !== mine) return;
     skipping = undefined;
     if (verdict === 'hold') holdForLesson();
