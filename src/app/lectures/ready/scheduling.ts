@@ -47,7 +47,7 @@ const SPREAD: Selection = {
         'zone-b was already one ahead, so it goes to zone-a: two and two.',
         'zone-b 已经多出一个，所以它去了 zone-a，两边各两个。',
       ),
-      subject: ['newPods'],
+      subject: ['podCount'],
     },
     5: {
       poll: vote(

@@ -13,8 +13,8 @@ const ZOOM = 0.9;
 const WIDTH_PX = 760;
 /** A scene gets the height that it needs, and at least this much. */
 const LEAST_HEIGHT_PX = 200;
-/** The room below a pod's name for its state, its labels or its request. */
-const FACTS_PX = 30;
+/** The room below a pod's name for its facts. Its requests come with its priority and its labels. */
+const FACTS_PX = { usual: 30, withRequests: 75 };
 
 /** The picture has the few words of a slide. */
 const OPTIONS = { showSystem: false, showsCauses: false, selected: undefined, mayBePost: true, backRowPx: FONT_PX.text };
@@ -25,7 +25,8 @@ export function PaperPicture({ before }: { readonly before: ClusterBefore }): Re
     const leastRoom = { width: WIDTH_PX, height: LEAST_HEIGHT_PX };
     const scene = clusterScene(model, answer, { ...OPTIONS, room: leastRoom, choices, slots: new Map() });
 
-    const room = { ...leastRoom, height: Math.max(LEAST_HEIGHT_PX, leastHeight(scene, leastRoom) + FACTS_PX) };
+    const factsPx = choices.requests ? FACTS_PX.withRequests : FACTS_PX.usual;
+    const room = { ...leastRoom, height: Math.max(LEAST_HEIGHT_PX, leastHeight(scene, leastRoom) + factsPx) };
     const layout = layOut(scene, room);
     return { scene, layout, camera: cameraFor(layout.bounds, room) };
   }, [before]);
