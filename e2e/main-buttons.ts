@@ -60,7 +60,8 @@ export class Student {
     const { prominent, places } = await this.page.evaluate(measure);
     this.places ??= places;
     expect(prominent).toHaveLength(1);
-    expect(places).toBe(this.places);
+    // A seat takes the editor's place.
+    if (!(await this.page.getByTestId('seat-panel').isVisible())) expect(places).toBe(this.places);
   }
 
   async press(...testIds: readonly string[]): Promise<void> {
@@ -112,16 +113,20 @@ export class Student {
     await expect(this.page.getByTestId('play')).not.toContainText('Pause', { timeout: LONG_PLAYBACK_MS });
   }
 
-  /** Takes the seat, makes the solution's moves and leaves. */
+  /** Takes the seat and makes the solution's moves. The page waits when there is nothing to do, and leaves. */
   private async playSeat({ solution }: ActionTask): Promise<void> {
     await this.press('lesson-take-seat');
     const panel = this.page.getByTestId('seat-panel');
+    await panel.waitFor();
 
-    for (const act of solution.slice(1, -1)) {
+    for (const [turn, act] of solution.slice(1, -1).entries()) {
       const move = 'input' in act && act.input.type === 'seat' ? act.input.action : undefined;
-      await panel.waitFor();
       await this.waitForRest();
-      if (!move || (await panel.getAttribute('data-over')) === 'true') continue;
+      await expect(panel.and(this.page.locator('[data-work=true], [data-over=true]'))).toBeVisible({ timeout: LONG_PLAYBACK_MS });
+      await this.waitForRest();
+
+      const isMade = Number(await panel.getAttribute('data-turns')) > turn || (await panel.getAttribute('data-over')) === 'true';
+      if (!move || isMade) continue;
 
       // A target such as `default/search-*` needs choosing unless it is the first item.
       const name = /\/(\w+)/.exec(('target' in move && move.target) || '')?.[1];
@@ -133,8 +138,7 @@ export class Student {
       await panel.locator(`[data-move=${move.type === 'bind' ? move.node : move.type}]`).click();
       await expect(panel).not.toHaveAttribute('data-turns', turns ?? '');
     }
-    // The seat has taken the editor's place, so the screen is not measured.
-    await this.main('lesson-seat-leave').click();
+    await expect(panel).toHaveAttribute('data-left', 'true', { timeout: LONG_PLAYBACK_MS });
   }
 
   private async give(input: UserInput, task: Task): Promise<void> {

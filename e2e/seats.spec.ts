@@ -59,7 +59,6 @@ test('a lesson’s task is a seat', async ({ page }) => {
   await move(page, 'Create a pod').click();
   await expect(verdict(page)).toBeVisible();
   await move(page, 'Wait').click();
-  await expect(page.getByTestId('seat-comparison')).toBeVisible();
-  await page.getByTestId('seat-leave').click();
   await expect(page.getByText('Done.', { exact: true })).toBeVisible();
+  await expect(page.getByTestId('seat-comparison')).toBeVisible();
 });

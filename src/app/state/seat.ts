@@ -48,14 +48,20 @@ const lastAction = ({ inputs }: Model): Model['inputs'][number] | undefined => i
 
 export const closeSeat = (): void => useClosed.setState({ input: lastAction(useWorld.getState().model) });
 
+/** Whether a seat stays on screen because the page has left it for the user. */
+const useKept = create(() => false);
+
+export const keepLeftSeat = (isKept: boolean): void => useKept.setState(isKept, true);
+
 /** Returns the seat that the user is in. With `showsLeft`, that also lasts from leaving it until the next action. */
 export function useShownSeat(showsLeft: boolean): SeatFacts['position'] | undefined {
   const closed = useClosed(({ input }) => JSON.stringify(input));
+  const isKept = useKept();
   return useWorld(({ model }) => {
     const { seat } = model.facts;
     if (!seat?.isLeft) return seat?.position;
 
     const last = lastAction(model);
-    return showsLeft && last?.input.type === 'seat' && JSON.stringify(last) !== closed ? seat.position : undefined;
+    return (showsLeft || isKept) && last?.input.type === 'seat' && JSON.stringify(last) !== closed ? seat.position : undefined;
   });
 }

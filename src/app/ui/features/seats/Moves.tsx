@@ -9,12 +9,14 @@ import { amountsText } from '#app/scenes/seats/amounts.ts';
 import { type OfferedMove, offeredMoves } from '#app/scenes/seats/moves.ts';
 import { currentMode } from '#app/state/mode.ts';
 import { useWorld, world } from '#app/state/store.ts';
+import type { SeatMove } from '#protocol/seat-inputs.ts';
 import type { KnownNode, SeatState } from '#protocol/seats.ts';
 import { closeRound, hasOwnCluster, openRound } from '../../actions/seat-rounds.ts';
 import { actInSeat } from '../../actions/take-seat.ts';
 import { setSeatAction } from '../../actions/task-bar.ts';
 import { usePreferences } from '../../kit/preferences.ts';
 import { DRAG_TYPE } from './Knowledge.tsx';
+import { undoDecision, useRoutineMoves } from './useRoutineMoves.ts';
 import { type Option, letterOf, useVote } from './useVote.ts';
 import styles from './Seat.module.css';
 
@@ -44,11 +46,17 @@ function nodeFacts({ free, taints, labels, pods }: KnownNode, t: Translate): str
   ].join(';\n');
 }
 
-function moveOption({ id, move, lacksTarget, node }: OfferedMove, { hasWork, isWatchBehind }: SeatState, t: Translate): Option {
+function moveOption(
+  { id, move, lacksTarget, node }: OfferedMove,
+  { hasWork, isWatchBehind }: SeatState,
+  makeMove: (move: SeatMove) => void,
+  t: Translate,
+): Option {
   function run(): void {
     // The event that is being played may still bring work, which the user has had no chance to see.
     const isEarly = move.type === 'wait' && useWorld.getState().playing && !hasWork && !isWatchBehind;
-    void (isEarly ? world.skipToResult() : actInSeat(move));
+    if (isEarly) void world.skipToResult();
+    else makeMove(move);
   }
 
   return {
@@ -120,9 +128,8 @@ function useKeptFocus(kind: string): React.RefObject<HTMLHeadingElement | null> 
   return question;
 }
 
-/** In a lesson, the task's main button takes the place of the seat's own. Returns whether it does. */
-function useTaskMainButton(option: Option | undefined): boolean {
-  const isInTask = useLesson(hasMainButton);
+/** In a lesson, the task's main button takes the place of the seat's own. */
+function useTaskMainButton(option: Option | undefined): void {
   const latest = useRef(option);
   useEffect(() => void (latest.current = option));
 
@@ -132,7 +139,6 @@ function useTaskMainButton(option: Option | undefined): boolean {
     setSeatAction({ label, testId: `lesson-seat-${id}`, run: () => latest.current?.run?.() });
     return () => setSeatAction(undefined);
   }, [id, label]);
-  return isInTask;
 }
 
 export function Moves({ seat, isAtWork }: { readonly seat: SeatState; readonly isAtWork: boolean }): React.JSX.Element {
@@ -140,12 +146,18 @@ export function Moves({ seat, isAtWork }: { readonly seat: SeatState; readonly i
   const isPlaying = useWorld(({ playing }) => playing);
   const isVote = usePreferences(({ presenter }) => presenter) && !seat.isLeft;
   const question = useKeptFocus(`${seat.knowledge.part} ${isAtWork} ${seat.isLeft}`);
+  const isInTask = useLesson(hasMainButton);
+  const makeMove = useRoutineMoves(isInTask);
 
-  const moves = isAtWork ? offeredMoves(seat.knowledge).map((move) => moveOption(move, seat, t)) : endOptions(seat, t);
+  // The task leads on from a seat that has been left.
+  const ends = isInTask && seat.isLeft ? [] : endOptions(seat, t);
+  const moves = isAtWork ? offeredMoves(seat.knowledge).map((move) => moveOption(move, seat, makeMove, t)) : ends;
   // A teacher who has only a clicker needs a way out too.
   const options = isVote && isAtWork ? [...moves, ...endOptions({ ...seat, round: undefined }, t)] : moves;
   const chosenId = useVote(options, isVote);
-  const isInTask = useTaskMainButton(options.find(({ isMain }) => isMain));
+  const hasMissed = useLesson(({ feedback }) => feedback?.state === 'missed');
+  const undo = { id: 'undo', label: t('undo'), testId: 'game-undo', run: () => void undoDecision(seat) };
+  useTaskMainButton(seat.isLeft && hasMissed ? undo : options.find(({ isMain }) => isMain));
   return (
     <div className={styles['section']}>
       <h3 ref={question} className={styles['question']} tabIndex={-1} aria-live="polite" data-testid="seat-question">

@@ -66,6 +66,8 @@ export function SeatPanel(): ReactNode {
       data-testid="seat-panel"
       data-part={knowledge.part}
       data-over={result !== undefined}
+      data-left={isLeft}
+      data-work={seat.hasWork}
       data-turns={seat.turns.length}
     >
       <Heading seat={seat} />

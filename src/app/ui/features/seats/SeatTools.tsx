@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ROUND_NAMES } from '#app/lessons/seats/round-names.ts';
+import { hasMainButton, useLesson } from '#app/lessons/state.ts';
 import { setRoundInAddress } from '#app/scenes/game/link.ts';
 import { editAddress } from '#app/state/address.ts';
 import { useMode } from '#app/state/mode.ts';
@@ -14,6 +15,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Icon } from '../../kit/Icon.tsx';
 import { Menu, MenuItem, MenuLine } from '../../kit/Menu.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
+import { undoDecision } from './useRoutineMoves.ts';
 import styles from './Seat.module.css';
 
 async function openQuestions({ isLeft }: SeatState): Promise<void> {
@@ -54,11 +56,18 @@ export function SeatTools({ seat, isAtWork }: { readonly seat: SeatState; readon
   // A round would replace the cluster of a lesson or a demo.
   const isExploring = useMode(({ mode }) => mode.name === 'exploring');
   const isVote = usePreferences(({ presenter }) => presenter);
+  const isInTask = useLesson(hasMainButton);
   if (isVote) return undefined;
 
   return (
     <div className={styles['tools']}>
-      <Button small icon="undo" unavailable={seat.turns.length === 0} data-testid="game-undo" onClick={() => void world.undo()}>
+      <Button
+        small
+        icon="undo"
+        unavailable={seat.turns.length === 0}
+        data-testid="game-undo"
+        onClick={() => void (isInTask ? undoDecision(seat) : world.undo())}
+      >
         {t('undo')}
       </Button>
       {isExploring && <RoundsMenu seat={seat} />}

@@ -1,6 +1,8 @@
 // Shows the result of the last move: the cluster's answer, and one sentence on what the real part would have done.
 import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
+import { lastDecisionIn } from '#app/lessons/seats/routine-moves.ts';
+import { hasMainButton, useLesson } from '#app/lessons/state.ts';
 import { shortPodName } from '#app/scenes/diagram/names.ts';
 import { callOf } from '#app/scenes/seats/moves.ts';
 import type { SeatDeed, SeatState, SeatTurn } from '#protocol/seats.ts';
@@ -37,7 +39,8 @@ function Sentence({ turn: { part, verdict } }: { readonly turn: SeatTurn }): Rea
 export function Verdict({ seat }: { readonly seat: SeatState }): React.JSX.Element {
   const { t } = useTranslation('seats');
   const { turns, refusal } = seat;
-  const turn = turns.at(-1);
+  // A lesson waits by itself, which must not replace the verdict on the student's move.
+  const turn = useLesson(hasMainButton) ? turns[lastDecisionIn(turns)] : turns.at(-1);
   const isVote = usePreferences(({ presenter }) => presenter);
   return (
     <div className={styles['verdict']} aria-live="polite" data-testid="game-feedback" data-mistake={turn?.verdict.isMistake}>

@@ -1,0 +1,57 @@
+// In a lesson, waits when there is nothing to do, and leaves the seat when the round is over.
+import { useEffect, useState } from 'react';
+import { inputsSinceDecision, routineMoveIn } from '#app/lessons/seats/routine-moves.ts';
+import { useLesson } from '#app/lessons/state.ts';
+import { whenClockRests } from '#app/state/clock.ts';
+import { keepLeftSeat } from '#app/state/seat.ts';
+import { type WorldState, useWorld, world } from '#app/state/store.ts';
+import type { SeatAction } from '#protocol/seat-inputs.ts';
+import type { SeatState } from '#protocol/seats.ts';
+import { actInSeat } from '../../actions/take-seat.ts';
+
+function hasPlayedOut({ playing, stopped, frame, model }: WorldState): boolean {
+  const isPaused = stopped === 'asked' && !model.quiet && !frame?.result;
+  return !playing && !isPaused && model.position === model.endPosition;
+}
+
+/** Takes back the student's last decision, with the routine moves after it. */
+export async function undoDecision(seat: SeatState): Promise<void> {
+  for (let left = inputsSinceDecision(seat); left > 0; left--) await world.undo();
+}
+
+/** Returns the function that makes a move. Routine moves follow only such a move, and so never repeat what the student has undone. */
+export function useRoutineMoves(isInTask: boolean): (move: SeatAction<never>) => void {
+  const [inputsAfterMove, setInputsAfterMove] = useState<number>();
+  const isDue = useWorld((state) => state.model.inputs.length === inputsAfterMove && hasPlayedOut(state));
+
+  async function makeMove(move: SeatAction<never>): Promise<void> {
+    setInputsAfterMove(undefined);
+    await actInSeat(move);
+    setInputsAfterMove(useWorld.getState().model.inputs.length);
+  }
+
+  useEffect(() => {
+    if (!isInTask || !isDue) return undefined;
+
+    let isCancelled = false;
+    async function goOn(): Promise<void> {
+      await whenClockRests();
+      const { seat } = await world.query<'seat'>({ type: 'seat' });
+      const type = seat && routineMoveIn(seat);
+      if (isCancelled || !type) return;
+
+      if (type === 'leave') keepLeftSeat(true);
+      await makeMove({ type });
+    }
+
+    // Ignore the error, because the next command reports a dead worker.
+    goOn().catch(() => undefined);
+    return () => void (isCancelled = true);
+  }, [isInTask, isDue]);
+
+  // The comparison stays until the next task.
+  const at = useLesson((state) => state.at);
+  useEffect(() => () => keepLeftSeat(false), [at]);
+
+  return (move) => void makeMove(move);
+}
