@@ -232,3 +232,13 @@ test('a placeholder that is typed as it stands in the task is named', async () =
   const { act } = await openTask('site-pod', 1);
   expect(await act('kubectl exec visitor -- curl IP:5678')).toMatchObject(because('IP stands for'));
 });
+
+test('a student’s own node port is never called wrong, and passes the task', async () => {
+  const { act } = await openTask('site-service', 1);
+  const visit = (port: number): Act => ({ input: { type: 'visit', url: `http://172.18.0.2:${port}/` } });
+  const service = { 'spec.selector.app': 'site', 'spec.ports[0].targetPort': 5678, 'spec.ports[0].nodePort': 31_000 };
+
+  expect(await act({ apply: 'site.yaml', edits: { set: { 'Service/site': service } } })).toMatchObject({ state: 'onTheWay' });
+  expect(JSON.stringify(await act(visit(30_080)))).toContain('You have chosen another');
+  expect(await act(visit(31_000))).toBe('solved');
+});

@@ -47,7 +47,9 @@ interface Checks {
 
 async function checkParts({ task, cluster, context }: OpenTask): Promise<Checks> {
   const goals = stepGoalsOf(task);
-  const unnamed = task.steps ? entriesOf(task.goal).filter((entry) => !goals.flatMap(entriesOf).includes(entry)) : [];
+  // The entries are compared by value, because filling in the site's words and port copies them.
+  const named = new Set(goals.flatMap(entriesOf).map((entry) => JSON.stringify(entry)));
+  const unnamed = task.steps ? entriesOf(task.goal).filter((entry) => !named.has(JSON.stringify(entry))) : [];
   const { checks } = await checkGoals([unnamed, task.clues ?? [], ...goals], cluster, context);
   const [kept, , ...steps] = checks as readonly [GoalCheck, GoalCheck, ...GoalCheck[]];
   return { kept, steps: steps.map((check, index) => ({ ...check, goal: goals[index] ?? [] })), first: checks.find(({ holds }) => !holds) };

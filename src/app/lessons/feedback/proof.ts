@@ -6,6 +6,7 @@ import { type ObservedInput, type ReplayedInput, type UserInput, isQuiet } from 
 import { type ReplayCheck, checkAfterReplay } from '../goals/check.ts';
 import { entriesOf, hasCondition } from '../goals/goal.ts';
 import { filesBefore } from '../lesson.ts';
+import { DEFAULT_CHOICES } from '../site/site.ts';
 import { hasFailed, isChange, isWrite, lineOf, mentions, solutionInputs, tokensOf, typedLine, verbOf } from './actions.ts';
 import { type Difference, differencesOf } from './differences.ts';
 import type { OpenTask, ProvenCause } from './verdict.ts';
@@ -47,6 +48,11 @@ function isStated({ typed, meant }: Difference, { task }: OpenTask): boolean {
 function isInUneditedFile({ place }: Difference, input: UserInput, { lesson, at }: OpenTask): boolean {
   const file = input.type === 'kubectl' ? input.files.find(({ name }) => name === place?.file) : undefined;
   return file !== undefined && filesBefore(lesson, at).some(({ text }) => text.trim() === file.text.trim());
+}
+
+/** Whether the word is the site's node port, which the student may choose although the solution visits the usual one. */
+function isChosenPort({ meant, place }: Difference, { lesson: { site } }: OpenTask): boolean {
+  return site !== undefined && place !== undefined && meant === String((site.start ?? DEFAULT_CHOICES).nodePort);
 }
 
 function fixOf({ corrected, place }: Difference): Fix | undefined {
@@ -130,7 +136,9 @@ export class Prover {
     const typos = all.filter((each) => isTypo(each, open));
     if (!isChange(suspect) && !hasFailed(suspect)) return typos;
 
-    const others = all.filter((each) => !this.isOtherCommand(each, input) && !isInUneditedFile(each, input, open));
+    const others = all.filter(
+      (each) => !this.isOtherCommand(each, input) && !isInUneditedFile(each, input, open) && !isChosenPort(each, open),
+    );
     return [...new Set([...typos, ...others.filter((each) => isRestored(each, open)), ...(open.hidesCauses ? [] : others)])];
   }
 

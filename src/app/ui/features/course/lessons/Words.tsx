@@ -12,6 +12,7 @@ import { Glossed } from '#app/ui/kit/Glossed.tsx';
 import { Icon } from '#app/ui/kit/Icon.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
 import { Unbroken } from '#app/ui/kit/Unbroken.tsx';
+import { useSitePort } from './useSitePort.ts';
 import styles from './Lessons.module.css';
 
 interface Parent {
@@ -21,7 +22,7 @@ interface Parent {
 function Code({ children }: Parent): React.JSX.Element {
   const { t } = useTranslation(['lessons', 'shell']);
   const hasTerminal = !useIsHidden('terminal');
-  const text = typeof children === 'string' ? children.trimEnd() : '';
+  const text = useSitePort(typeof children === 'string' ? children.trimEnd() : '');
   const url = resolveLink(OPENABLE.exec(text)?.[1] ?? '');
   if (url)
     return (

@@ -19,6 +19,7 @@ import { undoChanges } from '#app/ui/actions/task-help.ts';
 import { offerTrials } from '#app/ui/actions/trials/offer.ts';
 import { useTabbed } from '#app/ui/kit/screen.ts';
 import { playbackOf } from '../playback-state.ts';
+import { useSitePort } from '../useSitePort.ts';
 import { actionButton, lookButton, openFileButton } from './buttons.ts';
 import { MainButton } from './MainButton.tsx';
 import { useTaskWork } from './useTaskWork.ts';
@@ -56,7 +57,8 @@ function useEditedAction(actions: readonly TaskAction[], lesson: Lesson): TaskAc
 /** Returns the main button, or `editor` if that is the editor's own. */
 function useMainAction({ lesson, task, answer }: TaskButtonProps): ButtonAction | 'editor' {
   const { t } = useTranslation('lessons');
-  const actions = useMemo(() => taskActions(task, lesson), [task, lesson]);
+  const ask = useSitePort(task.ask.en);
+  const actions = useMemo(() => taskActions({ ...task, ask: { ...task.ask, en: ask } }, lesson), [task, ask, lesson]);
   const work = useTaskWork(lesson, task);
   const edited = useEditedAction(actions, lesson);
   const playback = useWorld(playbackOf);
