@@ -34,7 +34,7 @@ test(
     },
     'pods wait in the scheduler, and each node shows its verdict': async (page) => {
       await stepTo(page, 'schedule');
-      await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /→ node-/]);
+      await expect(page.getByTestId('pending-pods').getByRole('button')).toHaveText([/→ node-/, /→ node-/, /^[^→]+$/]);
       await expect(page.getByTestId('verdict-node-1')).toContainText('A tie');
       await expect(page.getByTestId('verdict-node-1')).toContainText(/Score \d+/);
       await expect(page.getByTestId('verdict-node-2')).toContainText('Already chosen for another pod of web');

@@ -71,7 +71,7 @@ test('the core path follows the course from its entry', () => {
 test('the core path shows each command and flag before a task needs it', () => {
   const core = LESSONS.filter(({ id }) => CORE_PATH.includes(id));
   expect(unshownCommands(core)).toEqual([]);
-  expect(unshownCommands(core.filter(({ id }) => id !== 'site-pod'))).toContainEqual('site-service, task 2: kubectl exec');
+  expect(unshownCommands(core.filter(({ id }) => id !== 'site-pod'))).toContainEqual('site-uploads, task 3: kubectl delete');
 });
 
 test.each(CORE_PATH.slice(0, 4))('%s has a quiet picture, and a task in which the student writes something', (id) => {

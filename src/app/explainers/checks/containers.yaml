@@ -45,7 +45,7 @@ cases:
     do:
       - run: kubectl exec tool -- pkill -9 nginx
       - run: kubectl exec tool -- ps
-    view: { name: cluster, layers: [processes], without: [lanes], nodeDetails: [] }
+    view: { name: cluster, layers: [processes], without: [lanes], select: pods/default/blog, nodeDetails: [] }
     output: true
     subject: [pods/default/blog]
     goal:
@@ -100,12 +100,12 @@ cases:
     do:
       - run: kubectl run new --image=ubuntu:24.04 --labels=app=report -- sh -c 'uname -r; sleep infinity'
       - run: kubectl logs -l app=report --prefix
-    view: { name: cluster, without: [lanes], nodeDetails: [] }
+    view: { name: cluster, layers: [versions], without: [lanes], nodeDetails: [] }
     output: true
     subject: [output]
     goal:
       - ran: { command: logs, output: { matches: '(?s)deb13.*deb13' } }
       - output: { of: ssh node-1 uname -r, contains: deb13 }
     says:
-      en: Both print the same version, that of the node’s kernel.
-      zh-CN: 两个容器打印的版本相同，都是节点内核的版本。
+      en: Both print the same kernel version.
+      zh-CN: 两个容器打印的内核版本相同。

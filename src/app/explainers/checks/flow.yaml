@@ -45,6 +45,7 @@ cases:
     do:
       - run: kubectl delete pod $POD(shop)
     view: { name: cluster, layers: [control-plane], without: [lanes] }
+    cause: none
     subject: [newPods, kube-scheduler]
     goal:
       - objects: { kind: pods, count: 2 }
@@ -99,6 +100,7 @@ cases:
       - run: kubectl create deployment shop --image=nginx:1.27
       - run: kubectl run solo --image=nginx:1.27
     view: { name: cluster, layers: [control-plane], without: [lanes] }
+    cause: none
     subject: [pods/default/solo, deployments.apps/default/shop]
     goal:
       - objects: { kind: pods, count: 1 }

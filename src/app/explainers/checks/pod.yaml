@@ -14,8 +14,8 @@ cases:
               - name: admin
                 image: nginx:1.27
     situation:
-      en: One pod has two web servers. Both want to listen on port 80.
-      zh-CN: 一个 Pod 里有两个 Web 服务器，都想监听 80 端口。
+      en: You plan a pod with two web servers, both on port 80.
+      zh-CN: 你打算在一个 Pod 里放两个 Web 服务器，都监听 80 端口。
     prediction:
       ask:
         en: You start the pod. What happens?
@@ -57,13 +57,14 @@ cases:
       - run: kubectl logs shop -c admin --tail=3
     view: { name: cluster, layers: [inside], without: [lanes], nodeDetails: [] }
     output: true
+    cause: none
     subject: [pods/default/shop]
     goal:
       - output: { of: kubectl get pod shop, contains: 1/2 }
       - output: { of: kubectl logs shop -c admin, contains: in use }
     says:
-      en: One server has port 80, and the other keeps failing.
-      zh-CN: 一个服务器占着 80 端口，另一个不断失败。
+      en: One server runs. The other finds port 80 in use.
+      zh-CN: 一个服务器在运行，另一个发现 80 端口已被占用。
 
   - cluster: { nodes: 1 }
     setup:
@@ -110,7 +111,7 @@ cases:
     do:
       - run: kubectl run wiki --image=httpd:2.4
       - run: kubectl exec blog -- curl -s localhost
-    view: { name: cluster, layers: [addresses], without: [lanes] }
+    view: { name: cluster, layers: [addresses, inside], without: [lanes], select: pods/default/blog, nodeDetails: [] }
     output: true
     subject: [pods/default/blog]
     goal:

@@ -110,7 +110,7 @@ cases:
     do:
       - run: kubectl run shop --image=nginx:1.27
     view: { name: cluster, layers: [control-plane], without: [lanes] }
-    subject: [pods/default/shop]
+    subject: [pods/default/shop, kube-scheduler]
     cause: schedule
     goal:
       objects: { kind: pod, name: shop, where: { spec.nodeName: node-2, status.phase: Running } }

@@ -127,8 +127,8 @@ stops:
       en: The scheduler’s turn
       zh-CN: 轮到调度器
     text:
-      en: The pods have no node yet. [The scheduler](kube-scheduler) compares [the nodes](nodes//*), for one pod at a time.
-      zh-CN: 这些 Pod 还没有节点。[调度器](kube-scheduler)逐个为它们比较[各个节点](nodes//*)。
+      en: Each pod needs a node. [The scheduler](kube-scheduler) compares [the nodes](nodes//*), for one pod at a time.
+      zh-CN: 每个 Pod 都需要一个节点。[调度器](kube-scheduler)逐个为它们比较[各个节点](nodes//*)。
     aside:
       en: The scheduler first leaves out the nodes without room, which is **filtering**. Then comes **scoring**.
       zh-CN: 调度器先排除放不下的节点，这叫**过滤**（预选）；再给剩下的**打分**（优选）。
@@ -208,8 +208,8 @@ stops:
       en: Start the container
       zh-CN: 启动容器
     text:
-      en: 'Now look inside one node. Its kubelet learns of the pod from [the API server](kube-apiserver). [The container](#sandbox-container) needs its image, and a **sandbox**: the pod’s shell, with an IP address.'
-      zh-CN: 再看一个节点的内部。它的 kubelet 从 [API 服务器](kube-apiserver)得知来了 Pod。[容器](#sandbox-container)需要镜像，还需要**沙箱**，也就是带着 IP 地址的 Pod 外壳。
+      en: 'Next, [the API server](kube-apiserver) will tell each chosen node’s kubelet. To start [a container](#sandbox-container), that needs its image, and a **sandbox**: the pod’s shell, with an IP address.'
+      zh-CN: 接下来，[API 服务器](kube-apiserver)会通知被选中节点的 kubelet。启动[容器](#sandbox-container)需要镜像，还需要**沙箱**，也就是带着 IP 地址的 Pod 外壳。
     aside:
       en: The kubelet leaves this work to the container runtime, which pulls the image and starts the container in the pod’s sandbox.
       zh-CN: 这些活 kubelet 是交给容器运行时去做的：由它拉取镜像，并在 Pod 的沙箱里启动容器。

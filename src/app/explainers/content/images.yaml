@@ -122,8 +122,8 @@ stops:
 
   - name: { en: 'Push, pull and run', zh-CN: 推送、拉取、运行 }
     text:
-      en: We stop the old site. So far only Docker has the new image. We upload, or **push**, it to [a server](#image-registry), the **image registry**, and run the site from it on [node-2](#image-node-node-2).
-      zh-CN: 先停掉旧网站。目前只有 Docker 里有新镜像。我们把它上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再在 [node-2](#image-node-node-2) 上用它运行网站。
+      en: We stop the old site. Kubernetes cannot use Docker’s copy. So we upload, or **push**, the image to [a server](#image-registry), the **image registry**, and run the site from it on [node-2](#image-node-node-2).
+      zh-CN: 先停掉旧网站。Docker 里的镜像，Kubernetes 用不了。所以我们把它上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再在 [node-2](#image-node-node-2) 上用它运行网站。
     aside:
       en: Kubernetes once called Docker, but since version 1.24 it calls a container runtime such as containerd, which runs the same images and keeps its own copies. The layers are read-only, and each container gets a writable layer on top.
       zh-CN: Kubernetes 以前调用的是 Docker，从 1.24 版起改为调用 containerd 等容器运行时：镜像仍然通用，但各存各的。镜像的各层都是只读的，每个容器在最上面另有一个可写层。

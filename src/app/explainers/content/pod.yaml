@@ -133,8 +133,8 @@ stops:
 
   - name: { en: A shared folder, zh-CN: 共用一个文件夹 }
     text:
-      en: 'Each container has its own files. To share some, they need a **volume**: [a common folder](#sandbox-volume). Let `helper` write a new page there.'
-      zh-CN: 每个容器都有自己的文件。想共用，就需要一个**卷**，也就是[公用的文件夹](#sandbox-volume)。让 `helper` 往里面写一个新页面。
+      en: 'To share files, containers need a **volume**: [a common folder](#sandbox-volume). Let `helper` write a new page there.'
+      zh-CN: 容器之间想共用文件，就需要一个**卷**，也就是[公用的文件夹](#sandbox-volume)。让 `helper` 往里面写一个新页面。
     aside:
       en: Each container mounts the volume at a path of its choice. This kind of volume, `emptyDir`, is deleted with the pod. Some tutorials say that the containers of a pod share everything, including the disk. They share the network, and only the volumes that they mount.
       zh-CN: 每个容器把卷挂载到哪个路径，可以各自决定。这里用的是 `emptyDir` 卷，它会随 Pod 一起删除。有些教程说，同一个 Pod 里的容器共享一切，连磁盘也是共用的。其实它们共享的是网络，以及各自挂载了的卷。
@@ -142,7 +142,6 @@ stops:
       - run: kubectl exec site -c helper -- sh -c 'echo Sale today > /page/index.html'
       - *fetch
     view: *pod
-    cause: none
     output: true
     subject: [podVolume]
     lines: 'volumeMounts: [{name: page, mountPath: /page}]'

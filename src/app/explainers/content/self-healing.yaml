@@ -110,8 +110,8 @@ stops:
       en: A pod is deleted
       zh-CN: Pod 被删除
     text:
-      en: Now delete a whole pod. Its kubelet has nothing left to restart.
-      zh-CN: 再把一个 Pod 整个删掉。这下 kubelet 没有东西可重启了。
+      en: Now delete a whole pod.
+      zh-CN: 再把一个 Pod 整个删掉。
     note:
       en: A deleted pod never comes back. The ReplicaSet controller counts two where three are wanted, and creates another. It has a new name and a new IP address, which is why clients use a Service instead of pod addresses.
       zh-CN: 被删除的 Pod 不会回来。ReplicaSet 控制器发现应有三个、实际只有两个，于是新建一个。新 Pod 的名字和 IP 都变了，所以客户端应当访问 Service，而不是 Pod 的地址。
@@ -176,8 +176,8 @@ stops:
       en: The pod on the dead node
       zh-CN: 宕机节点上的 Pod
     text:
-      en: '[The node](nodes//node-2) may have lost only its network, so Kubernetes waits. Giving up its pods is called **eviction**.'
-      zh-CN: '[这个节点](nodes//node-2)也许只是断了网，所以 Kubernetes 会先等一等。放弃它上面的 Pod，叫作**驱逐**。'
+      en: '[The node](nodes//node-2) may have lost only its network, and could return. Giving up its pods is called **eviction**.'
+      zh-CN: '[这个节点](nodes//node-2)也许只是断了网，还可能回来。放弃它上面的 Pod，叫作**驱逐**。'
     aside:
       en: A lost node gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes.
       zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。

@@ -79,7 +79,7 @@ stops:
         start: web
         options:
           - { value: web, label: app=site, parts: { app: site } }
-          - { value: wbe, label: app=stie, parts: { app: stie } }
+          - { value: wbe, label: { en: app=stie, zh-CN: app=stie（拼错） }, parts: { app: stie } }
           - { value: client, label: app=client, parts: { app: client } }
     note:
       en: The Service site selects the three pods with the label app=site. Each pod has an IP address, which lasts only as long as the pod. A fourth pod, client, runs on node-1 and will send our requests.
@@ -87,7 +87,7 @@ stops:
     do:
       - apply: service.yaml
       - visitors: { service: site, rate: 3 }
-    view: { name: cluster, layers: [labels], without: [lanes] }
+    view: { name: cluster, layers: [labels, addresses], without: [lanes] }
     lines: |
       selector:
         app: $KNOB(selector.app)
@@ -216,7 +216,7 @@ stops:
       - visitors: { service: site, rate: 3 }
       - run: kubectl delete pod $POD(site)
     since: 2
-    view: { name: cluster, layers: [addresses], without: [lanes] }
+    view: { name: cluster, layers: [labels, addresses], without: [lanes] }
     subject: [ newPods ]
     play: [endpointRemoved, launch]
     cause: none

@@ -95,13 +95,13 @@ stops:
       en: The command **kubectl** sends the order. Visitors come in through a **Service**, and the pods to which it leads are its **endpoints**.
       zh-CN: 这个要求是用 **kubectl** 命令提交的。访客从 **Service** 进来，它通向的那些 Pod 叫它的**端点**。
     do:
-      - fault: { type: nodeStart, node: node-1 }
       - keepReloading: false
+      - fault: { type: nodeStart, node: node-1 }
       - run: docker rm -f site blog
+      - apply: site.yaml
       - apply: service.yaml
       - visitors: { service: site, rate: 3 }
-      - apply: site.yaml
-    since: 6
+    since: 4
     play: [store, schedule, bind]
     view: &managed { name: cluster, without: [lanes] }
     unnamed: all

@@ -112,7 +112,7 @@ export default {
     hint: 'Run a pod, or build an image with docker build.',
     saved: 'Shared layers save {{size}}.',
     pick: 'Image',
-    builtOn: 'Built on {{node}}',
+    builtOn: 'In Docker on {{node}}',
     fromContainer: 'From a container',
     public: 'Public image',
     noLayer: 'a setting, no files',

@@ -101,7 +101,7 @@ export default {
     saved: '共用的层节省了 {{size}}。',
     pick: '镜像',
     visitors: '访客',
-    builtOn: '在 {{node}} 上构建',
+    builtOn: '{{node}} 的 Docker 里',
     fromContainer: '来自容器',
     public: '公共镜像',
     noLayer: '只是设置，不含文件',

@@ -26,8 +26,8 @@ setup:
 
 tasks:
   - ask:
-      en: Two libraries each have a container of nginx, which serves `/usr/share/nginx/html/`. One of them is closed today.
-      zh-CN: 两家图书馆各有一个 nginx 容器，网页放在 `/usr/share/nginx/html/`。其中一家今天闭馆。
+      en: 'Two libraries each have an nginx, which serves `/usr/share/nginx/html/`. Give one the notice: `$ docker cp FILE CONTAINER:FOLDER`'
+      zh-CN: 两家图书馆各有一个 nginx 容器，网页放在 `/usr/share/nginx/html/`。请把闭馆通知放进其中一个：`$ docker cp FILE CONTAINER:FOLDER`
     checklist:
       - text:
           en: Port $PORT shows the notice in `index.html`

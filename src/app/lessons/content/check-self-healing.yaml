@@ -53,8 +53,8 @@ setup:
 tasks:
   - title: { en: Lost again last night, zh-CN: 昨晚又没了 }
     ask:
-      en: The pod from `$APP.yaml` was lost, and stayed away. `mail` always comes back.
-      zh-CN: 用 `$APP.yaml` 启动的 Pod 丢了，再也没回来。`mail` 却总能恢复。
+      en: The pod from `$APP.yaml` was lost for good. Rewrite that file like `mail.yaml`, whose pod always comes back.
+      zh-CN: 用 `$APP.yaml` 启动的 Pod 丢了，再也没回来。`mail` 却总能恢复，请参照 `mail.yaml` 改写前一个文件。
     checklist:
       - text:
           en: '$COUNT pods labelled `app: $APP` run `httpd:2.4`'

@@ -7,8 +7,8 @@ title:
   en: 'Check: a name for a blog'
   zh-CN: 检验：给博客起个名字
 about:
-  en: Write a Service from an empty file.
-  zh-CN: 从空白文件写出一个 Service。
+  en: Decide a Service’s name, selector and ports.
+  zh-CN: 自己定下 Service 的名字、选择算符和端口。
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [labels] }
 quiet: true
@@ -16,31 +16,29 @@ nodeDetails: []
 
 files:
   - name: blog.yaml
-    text: ''
-  - name: mail.yaml
     text: |
       apiVersion: v1
       kind: Service
       metadata:
-        name: mail
+        name: TODO
       spec:
         selector:
-          app: mail
+          app: TODO
         ports:
-          - port: 80
-            targetPort: 8080
+          - port: TODO
+            targetPort: TODO
 
 setup:
   - run: kubectl create deployment blog --image=httpd:2.4 --replicas=2
   - run: kubectl create deployment mail --image=gcr.io/google-samples/hello-app:1.0
-  - apply: mail.yaml
+  - run: kubectl expose deployment mail --port=80 --target-port=8080
   - run: kubectl run visitor --image=curlimages/curl:8.14.1 --command -- sleep infinity
 
 tasks:
   - title: { en: A blog without an address, zh-CN: 博客还没有地址 }
     ask:
-      en: The blog’s pods listen on port 80. Write `blog.yaml`, with `mail.yaml` as a model.
-      zh-CN: 博客的 Pod 监听 80 端口。请写好 `blog.yaml`，可以参考 `mail.yaml`。
+      en: The blog’s pods listen on port 80. Replace each `TODO` in `blog.yaml`.
+      zh-CN: 博客的 Pod 监听 80 端口。请把 `blog.yaml` 里的每个 `TODO` 换掉。
     wanted:
       en: Other pods reach the blog at `http://$NAME:$PORT`.
       zh-CN: 别的 Pod 能通过 `http://$NAME:$PORT` 访问博客。
@@ -52,8 +50,8 @@ tasks:
           en: The name in an address is the name of a Service. Its selector needs the label that the blog’s pods have in the view.
           zh-CN: 地址里的名字就是 Service 的名字。它的选择算符要写博客 Pod 的标签，视图里能看到。
       - text:
-          en: 'Copy the model, and write `name: $NAME`, `app: blog`, `port: $PORT` and `targetPort: 80`.'
-          zh-CN: '把参考文件复制过来，写上 `name: $NAME`、`app: blog`、`port: $PORT` 和 `targetPort: 80`。'
+          en: 'Write `name: $NAME`, `app: blog`, `port: $PORT` and `targetPort: 80`.'
+          zh-CN: '写上 `name: $NAME`、`app: blog`、`port: $PORT` 和 `targetPort: 80`。'
     solution:
       apply: blog.yaml
       text: &service |

@@ -31,8 +31,8 @@ setup:
 tasks:
   - title: { en: A friend wants a pod too, zh-CN: 朋友也想要一个 Pod }
     ask:
-      en: '`pod.yaml` started the pod `mail`.'
-      zh-CN: Pod `mail` 是用 `pod.yaml` 启动的。
+      en: '`pod.yaml` started the pod `mail`. Change it to start another.'
+      zh-CN: Pod `mail` 是用 `pod.yaml` 启动的。请修改这个文件，再启动一个 Pod。
     checklist:
       - text:
           en: A pod `$NEW` runs the image `httpd:2.4`

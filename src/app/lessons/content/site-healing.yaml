@@ -37,8 +37,8 @@ tasks:
 
   - title: { en: A bad night, zh-CN: 不太平的一夜 }
     ask:
-      en: This time you will not be told what is coming.
-      zh-CN: 这一次，不会有人告诉你要出什么事。
+      en: More will happen tonight, and without warning.
+      zh-CN: 今晚还会接连出事，而且没有预告。
     wanted:
       en: Keep the wanted number, without a mistake.
       zh-CN: 始终保持要求的数量，一步也不出错。

@@ -31,8 +31,8 @@ tasks:
       en: Your page must reach every node
       zh-CN: 让每个节点都拿到你的页面
     ask:
-      en: "`start.sh` needs your page beside it, in `/`. Add a line to the `Dockerfile` that copies `index.html` there.\n\nBuild this folder, the dot: `$ docker build -t student/site:v0 .`\n\nUpload: `$ docker push student/site:v0`"
-      zh-CN: "`start.sh` 要求页面和自己一样放在 `/` 下。请在 `Dockerfile` 里加一行，把 `index.html` 复制到那里。\n\n构建当前文件夹（末尾的点）：`$ docker build -t student/site:v0 .`\n\n上传：`$ docker push student/site:v0`"
+      en: "Add a line to the `Dockerfile` that copies `index.html` to `/`, where `start.sh` reads it.\n\nBuild this folder, the dot: `$ docker build -t student/site:v0 .`\n\nUpload: `$ docker push student/site:v0`"
+      zh-CN: "在 `Dockerfile` 里加一行，把 `index.html` 复制到根目录 `/`，`start.sh` 会从那里读取它。\n\n构建当前文件夹（末尾的点）：`$ docker build -t student/site:v0 .`\n\n上传：`$ docker push student/site:v0`"
     wanted:
       en: The registry has `student/site:v0`, with your page in it.
       zh-CN: 镜像仓库里有 `student/site:v0`，其中带着你的页面。

@@ -54,8 +54,8 @@ tasks:
       zh-CN: 网站需要一个能随时查看它的帮手。可 Pod 建好后不能再添容器，只能先把它删掉：`$ kubectl delete pod site`
     predict:
       - ask:
-          en: You delete your site’s pod. What does Kubernetes do next?
-          zh-CN: 你删掉了网站的 Pod。Kubernetes 接下来会怎么做？
+          en: You delete your pod, which has no Deployment. What does Kubernetes do?
+          zh-CN: 你的 Pod 没有 Deployment 管理。删掉它，Kubernetes 会怎么做？
         options:
           - text: { en: Restarts it there, zh-CN: 在原地重启它 }
             because:

@@ -43,6 +43,10 @@ tasks:
         text:
           en: 'Your pods have the label `app: site`, and listen on port 5678.'
           zh-CN: '你的 Pod 带有标签 `app: site`，监听的是 5678 端口。'
+      - when: [{ visited: { url: ':{{port}}' } }, { objects: { kind: service, name: site, where: { 'spec.ports[0].nodePort': { not: '{{port}}' } } } }]
+        text:
+          en: You have chosen another `nodePort`. The address must end with that one.
+          zh-CN: 你换了一个 `nodePort`，地址末尾的端口也要跟着换。
       - text:
           en: After you have applied the file, click the address in the task.
           zh-CN: 应用文件之后，点击任务里的地址。
@@ -59,6 +63,10 @@ tasks:
       - apply: site.yaml
         set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 5678 } }
       - &visit { visit: 'http://172.18.0.2:{{port}}/' }
+    alternatives:
+      - - apply: site.yaml
+          set: { Service/site: { spec.selector.app: site, 'spec.ports[0].targetPort': 5678, 'spec.ports[0].nodePort': 31000 } }
+        - visit: http://172.18.0.3:31000/
     nearMisses:
       - actions:
           - apply: site.yaml
@@ -73,12 +81,16 @@ tasks:
 
   - title: { en: Yesterday’s address is dead, zh-CN: 昨天的地址失效了 }
     ask:
-      en: The pod `visitor` used to call an IP address that is gone.
-      zh-CN: Pod `visitor` 以前访问的那个 IP 地址已经不存在了。
+      en: 'The pod `visitor` used to call an IP address that is gone. Find one that stays: `$ kubectl exec visitor -- curl ADDRESS`'
+      zh-CN: Pod `visitor` 以前访问的 IP 地址已经不存在了。找一个不会变的地址，填在 ADDRESS 处：`$ kubectl exec visitor -- curl ADDRESS`
     wanted:
       en: '`visitor` gets your words, without using any IP address.'
       zh-CN: 不用任何 IP 地址，让 `visitor` 取到你写的话。
     hints:
+      - when: { ran: { command: 'curl ADDRESS' } }
+        text:
+          en: ADDRESS stands for the name under which other pods find your site.
+          zh-CN: ADDRESS 要换成别的 Pod 用来找到网站的那个名字。
       - when: { ran: { command: 'site:(5678|3\d{4})' } }
         text:
           en: The Service’s name goes with its `port`. `targetPort` belongs to the pods, and `nodePort` to the nodes.
@@ -101,9 +113,9 @@ tasks:
 
   - title: { en: Your first visitors, zh-CN: 第一批访客 }
     ask:
-      en: Word has got round. Tell them something new, such as that you are open. You may also pick your own `nodePort`, up to 32767.
-      zh-CN: 消息传开了。对他们说点新的吧，比如你已经开张了。`nodePort` 也可以换成你喜欢的数字，最大是 32767。
-    view: cluster
+      en: Give your visitors new words. You may also pick your own `nodePort`, from 30000 to 32767.
+      zh-CN: 给访客换一句新的欢迎语吧。`nodePort` 也可以自己挑，范围是 30000 到 32767。
+    view: { name: cluster, without: [lanes] }
     events:
       - visitors: { service: site, rate: 5 }
     predict:

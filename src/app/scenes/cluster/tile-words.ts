@@ -199,7 +199,7 @@ function containerWords(container: DockerContainer, scene: ClusterScene, t: Clus
   return [
     ...nameText(name, scene),
     ...textOf('state', states[state]),
-    ...textsOf('reason', [t('pod.docker'), restarts > 0 && t('pod.restarts', { count: restarts })]),
+    ...textsOf('reason', [restarts > 0 && t('pod.restarts', { count: restarts }), t('pod.docker')]),
     ...textsOf('fact', [layers.has('addresses') && ip, layers.has('versions') && image]),
   ];
 }

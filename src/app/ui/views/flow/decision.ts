@@ -49,11 +49,11 @@ export function useDecisionsOr(offset: number): readonly PodDecision[] | undefin
   });
 }
 
-/** Returns the decision about a pod once it has been picked. The pods after the last turn are picked when the bindings leave. */
+/** Returns the decision about a pod once it has been picked. While the nodes show one pod's scores, the later pods have no choice yet. */
 export function usePickedDecision(key: string): PodDecision | undefined {
   const decision = useDecisionsOr(-1)?.find((each) => each.key === key);
   const turn = useTurn();
-  if (!decision || !turn?.span) return decision;
+  if (!decision || !turn) return decision;
 
   const isEarlier = decision.messageId < turn.decision.messageId;
   return isEarlier || (decision === turn.decision && turn.part === 'pick') ? decision : undefined;
