@@ -112,7 +112,7 @@ export default {
   lookAlike: {
     space: '第 {{line}} 行有不换行空格之类看不见的字符，粘贴来的文本里很常见。请改成普通空格。',
     tab: '第 {{line}} 行用了制表符缩进。请改用空格。',
-    quotes: '第 {{line}} 行有弯引号。请改用直引号。',
+    quotes: '第 {{line}} 行有中文引号。请改用英文引号。',
     fullWidth: '第 {{line}} 行有全角字符。请改成半角。',
   },
   remarks: {

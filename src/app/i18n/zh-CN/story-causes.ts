@@ -32,7 +32,7 @@ export default {
   probePort: '{{kind}} {{name}} 的 {{probe}} 失败：探测时端口 {{port}} 上没有程序在监听。',
   memoryMilli: '{{kind}} {{name}} 的内存限制是 {{limit}}，而 m 表示千分之一字节。',
   memoryBytes: '{{kind}} {{name}} 的内存限制没有单位，所以只有 {{limit}} 字节。',
-  commandQuotes: '{{kind}} {{name}} 的命令里有弯引号，引号被当成了程序名的一部分。',
+  commandQuotes: '{{kind}} {{name}} 的命令里有中文引号，引号被当成了程序名的一部分。',
   commandOption: '{{kind}} {{name}} 把选项 {{option}} 写在了 command 的开头，它被当成了程序名。',
   commandSubcommand: '{{kind}} {{name}} 把 {{word}} 写在了 command 的开头，但它只是 {{image}} 中程序的一个参数。',
   commandNoShell: '{{kind}} {{name}} 的命令以 {{word}} 开头，只有 shell 才认识它，但这条命令不经过 shell。',

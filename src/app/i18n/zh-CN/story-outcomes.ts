@@ -146,7 +146,7 @@ export default {
   problem_gone: '{{app}} 的一个问题已经解决，{{count}} 个 Pod 中有 {{ready}} 个就绪。',
   problem_call: '{{app}} 一直访问不到 {{host}}，Wheelhouse 没有找到原因。',
   problem_hidden: '集群里仍有问题。可以发个请求试试，或用 kubectl describe 查看。',
-  failed_plain: '命令报错退出了。',
+  failed_plain: '命令执行失败。',
   failed_nothing: 'API 服务器拒绝了请求，什么也没有保存。',
   failed_part: 'API 服务器只保存了一部分改动。',
   failed_counted: '{{total}} 个对象中，API 服务器接受了 {{accepted}} 个。',
