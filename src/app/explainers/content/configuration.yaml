@@ -78,8 +78,8 @@ thumbnail: 3
 stops:
   - name: { en: As a variable, zh-CN: 作为环境变量 }
     text:
-      en: Settings, such as your price, belong outside the image, in a **ConfigMap** or a **Secret**. We fill the site’s environment variable `PRICE` from [this one](configmaps/default/site).
-      zh-CN: 价格这类配置不该写死在镜像里，最好单独放进 **ConfigMap** 或 **Secret**。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。
+      en: A **ConfigMap** or **Secret** is a list of named settings, kept outside the image. We fill the site’s environment variable `PRICE` from [this one](configmaps/default/site).
+      zh-CN: '**ConfigMap** 和 **Secret** 都是一张“名字加值”的配置表，存放在镜像之外。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。'
     keywords: [env, configMapKeyRef, 环境变量]
     do:
       - apply: site.yaml
@@ -168,8 +168,8 @@ stops:
 
   - name: { en: Getting the new value, zh-CN: 怎样让新值生效 }
     text:
-      en: '[The variable](#copy-PRICE) needs a new container. Replacing a Deployment’s pods is called a **rollout**. Here are two commands that people try.'
-      zh-CN: '[环境变量](#copy-PRICE)要等新容器启动才会更新。替换 Deployment 的 Pod 叫**滚动更新**。试试两种常见的做法。'
+      en: '[The variable](#copy-PRICE) needs a new container. Replacing a Deployment’s pods is called a **rollout**. Try `rollout restart`, or a second `apply`.'
+      zh-CN: '[环境变量](#copy-PRICE)要等新容器启动才会更新。替换 Deployment 的 Pod 叫**滚动更新**。试试 `rollout restart`，或者再 `apply` 一次。'
     keywords: [kubectl rollout restart]
     label: { en: Restart it, zh-CN: 重启 Deployment }
     do:
@@ -211,7 +211,7 @@ stops:
             spec.template.spec.containers[0].envFrom: [{ configMapRef: { name: site } }, { secretRef: { name: db } }]
             spec.template.spec.containers[0].volumeMounts: null
             spec.template.spec.volumes: null
-      - run: kubectl get secret db --template '{{.data.PASSWORD}} decodes to {{base64decode .data.PASSWORD}}'
+      - run: kubectl get secret db --template '{{.data.PASSWORD}} → {{base64decode .data.PASSWORD}}'
     view: *settings
     cause: none
     output: true
@@ -221,7 +221,7 @@ stops:
       zh-CN: Secret 只是编码过，并没有加密，谁都能还原。
     goal:
       - exec: { selector: app=site, command: printenv PASSWORD, equals: example }
-      - ran: { command: get secret, output: { equals: ZXhhbXBsZQ== decodes to example } }
+      - ran: { command: get secret, output: { equals: ZXhhbXBsZQ== → example } }
 
 table:
   - [{ en: Used as, zh-CN: 使用方式 }, { en: A change arrives, zh-CN: 修改何时生效 }]

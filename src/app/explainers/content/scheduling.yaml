@@ -188,7 +188,7 @@ stops:
       - apply: small.yaml
     view: { name: scheduling, select: pods/default/small }
     lines: |
-      # the scheduler’s strategy: $KNOB(strategy)
+      # scoringStrategy: $KNOB(strategy)
       requests: {cpu: $KNOB(cpu), memory: 2Gi}
     subject: [score]
     says:

@@ -126,7 +126,7 @@ stops:
       zh-CN: 节点端口的默认范围是 30000 到 32767。
     keywords: [NodePort, 30000-32767, 节点端口, provided port is not in the valid range]
     poll:
-      question: { en: 'We switch to NodePort. What will node-1 do with a visit?', zh-CN: 把类型改成 NodePort 之后，访问到了 node-1，它会怎么做？ }
+      question: { en: 'We switch to NodePort. What will node-1 do with a visit?', zh-CN: 把类型改成 NodePort 之后，如果有人访问 node-1，它会怎么做？ }
       options:
         - { en: It passes it on, zh-CN: 把访问转发出去 }
         - { en: It refuses it, zh-CN: 拒绝这次访问 }

@@ -107,7 +107,9 @@ tasks:
     ask:
       en: A colleague likes your idea, and copies it into `orders.yaml`.
       zh-CN: 同事觉得这个办法不错，照样写进了 `orders.yaml`。
+    view: { name: cluster, without: [lanes, addresses] }
     events:
+      - fault: { type: nodeStart, node: node-1 }
       - apply: orders.yaml
         says: { en: Now anyone can read your customers’ orders., zh-CN: 现在谁都能看到顾客的订单了。 }
     wanted:

@@ -81,8 +81,8 @@ tasks:
     hints:
       - when: *stored
         text:
-          en: The ConfigMap is right. But when does a container read its variables?
-          zh-CN: ConfigMap 已经改对了。可是容器什么时候才读取环境变量？
+          en: The ConfigMap is right, but only new containers read it. `rollout restart` makes them.
+          zh-CN: ConfigMap 已经改对了，但只有新容器才会读它。`rollout restart` 能换上新容器。
       - when: { not: *stored }
         text:
           en: Change the ConfigMap in `site.yaml`, keep the quotes, and apply.
@@ -100,15 +100,15 @@ tasks:
       - actions: [*restart, *raise]
       - actions: { apply: site.yaml, set: { ConfigMap/site: { data.PRICE: 20 } } }
     learned:
-      en: No build was needed. Topic 12 saves the visits that new pods cost.
-      zh-CN: 不用构建了。换 Pod 时丢掉的访问，到主题 12 再解决。
+      en: No build was needed. Topic 12 saves the visits that new pods can cost.
+      zh-CN: 不用构建了。换 Pod 时可能丢掉访问，这个问题到主题 12 再解决。
 
   - title:
       en: A visitor complains
       zh-CN: 有访客投诉
     ask:
-      en: Find the wrong price.
-      zh-CN: 找出不对的价格。
+      en: Watch to the end, and then find the wrong price.
+      zh-CN: 先看完事情的经过，再找出不对的价格。
     predict:
       - ask:
           en: For a minute, the ConfigMap says 999 by mistake, and one container restarts. What do visitors see afterwards?

@@ -164,23 +164,27 @@ function podWords(tile: PodTile, scene: ClusterScene, showsCauses: boolean, t: C
   // A slide prefers plainer words to smaller ones.
   const isTooLongForSlide = state === 'ImagePullBackOff' && scene.backRowPx !== undefined;
 
+  const copies = copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key), scene.backRowPx !== undefined);
+  // A restart has made the copies anew, so they come before its count.
+  const isRestartState = Boolean(details?.endedRuns) && copies.length === 0;
+
   const wait = details?.wait && details.wait.untilUs > scene.nowUs ? [t(`pod.wait.${details.wait.reason}`), ''] : undefined;
   return [
     ...nameText(title, scene),
     ...tagOf(tile),
     ...textOf('id', scene.layers.has('names') && id),
-    ...textOf('state', isTooLongForSlide ? [state, t('pod.cannotStart')] : (state ?? (details?.endedRuns && restarts))),
+    ...textOf('state', isTooLongForSlide ? [state, t('pod.cannotStart')] : (state ?? (isRestartState && restarts))),
     ...textOf('alert', showsCauses && !isDead && details && endText(details, pod, t)),
     ...textsOf('reason', [...reasons, successorText(tile, scene, t)]),
     ...textOf('wait', wait),
     ...textOf('share', shareText(tile, scene, t) ?? (scene.layers.has('qos') && details?.qosClass)),
     ...textOf('share', loadText(tile, scene, t)),
     ...visitLoadTexts(tile, t),
-    ...copyWords(look === 'ghost' ? [] : copyGroupsIn(scene.shelf.copies, pod.key), scene.backRowPx !== undefined),
+    ...copies,
     ...textsOf('fact', layerFacts(tile, scene, t)),
     ...containerTexts(tile, t),
     ...textsOf('note', [isOwnerless && look !== 'ghost' && t('pod.noOwner'), ...podNotes(tile, scene, t), believed]),
-    ...textOf('note', !state && !details?.endedRuns && restarts),
+    ...textOf('note', !state && !isRestartState && restarts),
   ];
 }
 
