@@ -73,8 +73,8 @@ tasks:
     events:
       - run: kubectl set image deployment/site site=student/site:hotfix
         says:
-          en: 'They release a version that crashes. By default, a Deployment has `strategy: {rollingUpdate: {maxUnavailable: 25%}}`, and stops a good pod for it.'
-          zh-CN: '同事发布了一个一启动就崩溃的版本。Deployment 默认的设置是 `strategy: {rollingUpdate: {maxUnavailable: 25%}}`，会为它停掉一个正常的 Pod。'
+          en: 'They release a version that crashes. A Deployment’s `spec` defaults to `strategy: {rollingUpdate: {maxUnavailable: 25%}}`, which stops a good pod.'
+          zh-CN: '同事发布了一个一启动就崩溃的版本。Deployment 的 `spec` 里默认是 `strategy: {rollingUpdate: {maxUnavailable: 25%}}`，会为它停掉一个正常的 Pod。'
       - run: sleep 20
     tryAgain: changes
     wanted:
@@ -189,8 +189,8 @@ tasks:
     nearMisses:
       - actions: { run: kubectl scale deployment site --replicas=6 }
     learned:
-      en: For five minutes you had only two nodes, and they served everyone.
-      zh-CN: 有五分钟你只剩两个节点，它们照样接待了每一位访客。
+      en: Once Kubernetes had noticed, two nodes served everyone.
+      zh-CN: 'Kubernetes 发现故障之后，剩下的两个节点接待了每一位访客。'
 
   - title: { en: Midnight, zh-CN: 午夜 }
     ask:

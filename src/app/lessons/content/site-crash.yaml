@@ -27,7 +27,7 @@ tasks:
   - title: { en: A colleague meant well, zh-CN: 同事的一番好意 }
     ask:
       en: 'When a container fails its **liveness probe**, the kubelet restarts it. If things go wrong, ask Kubernetes: `$ kubectl events --types=Warning`'
-      zh-CN: 容器没通过**存活探针**的检查，kubelet 就会重启它。要是出了问题，就问问 Kubernetes：`$ kubectl events --types=Warning`
+      zh-CN: 容器没通过**存活探针**（`Liveness`）的检查，kubelet 就会重启它。要是出了问题，就问问 Kubernetes：`$ kubectl events --types=Warning`
     events:
       - apply: site.yaml
         says: { en: A colleague edits your `site.yaml`., zh-CN: 同事改了你的 `site.yaml`。 }

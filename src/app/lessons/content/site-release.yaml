@@ -15,8 +15,8 @@ setup:
 tasks:
   - title: { en: Rehearse first, zh-CN: 先彩排一遍 }
     ask:
-      en: 'Protect your visitors. A container can have `readinessProbe: {httpGet: {path: /, port: 80}}` and `lifecycle: {preStop: {sleep: {seconds: 5}}}`. Apply, then **Try again** rehearses with your changes.'
-      zh-CN: '为了不影响访客，可以给容器加上 `readinessProbe: {httpGet: {path: /, port: 80}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。应用修改之后，点击**再试一次**，就会带着这些修改重新彩排。'
+      en: 'Protect your visitors. Below `image`, add `readinessProbe: {httpGet: {path: /, port: 80}}` and `lifecycle: {preStop: {sleep: {seconds: 5}}}`. Apply, then **Try again** rehearses with your changes.'
+      zh-CN: '为了不影响访客，请在 `image` 下面加上 `readinessProbe: {httpGet: {path: /, port: 80}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。应用修改之后，点击**再试一次**，就会带着这些修改重新彩排。'
     predict:
       - ask:
           en: As a rehearsal, all pods of your site will be replaced, one by one. Each needs three seconds to start. What do visitors notice?

@@ -114,8 +114,8 @@ tasks:
 
   - title: { en: Give it a disk, zh-CN: 给它一块磁盘 }
     ask:
-      en: '`site.yaml` ends with a claim. Choose its size, such as `1Gi`. A volume uses it with `persistentVolumeClaim: {claimName: uploads}`.'
-      zh-CN: '`site.yaml` 的末尾有一个 PVC，请给它选个大小，比如 `1Gi`。卷要使用它，写法是 `persistentVolumeClaim: {claimName: uploads}`。'
+      en: '`site.yaml` ends with a claim. Choose its size, such as `1Gi`. Then replace `emptyDir` with `persistentVolumeClaim: {claimName: uploads}`.'
+      zh-CN: '`site.yaml` 的末尾有一个 PVC，请给它选个大小，比如 `1Gi`。再把 `emptyDir` 那一行换成 `persistentVolumeClaim: {claimName: uploads}`。'
     wanted:
       en: '`/uploads` is on a disk of its own.'
       zh-CN: '`/uploads` 放在一块独立的磁盘上。'
