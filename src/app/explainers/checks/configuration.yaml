@@ -40,7 +40,7 @@ cases:
           right: true
           because:
             en: It has its copy already.
-            zh-CN: 它早已拿到了自己的那一份。
+            zh-CN: 旧 Pod 早已读到了这个值。
         - text: { en: Neither of the two, zh-CN: 两个都运行不了 }
           because:
             en: Nothing that happens to a ConfigMap stops a running container.
@@ -93,7 +93,7 @@ cases:
         - text: '10'
           because:
             en: The pod is the same, but the container is new, and so are its variables.
-            zh-CN: Pod 没变，但容器是新的，变量也是新取的。
+            zh-CN: Pod 没变，但容器是新的，变量会重新读取。
         - text: { en: It is empty, zh-CN: 是空的 }
           because:
             en: Every new container gets its variables, also after a crash.
@@ -109,10 +109,10 @@ cases:
         because:
           en: So a change can take effect by surprise, long after you made it.
           zh-CN: 所以一次改动可能在很久以后才突然生效。
-      - text: { en: The ConfigMap is read only once in a pod’s life, zh-CN: Pod 的一生只读一次 ConfigMap }
+      - text: { en: The ConfigMap is read only once in a pod’s life, zh-CN: 每个 Pod 只读一次 ConfigMap }
         because:
           en: Variables belong to a container, and a pod can have one container after another.
-          zh-CN: 变量属于容器，而 Pod 里的容器可以一个接一个地换。
+          zh-CN: 变量属于容器，而 Pod 里的容器可以反复重建。
       - text: { en: Variables follow their ConfigMap by themselves, zh-CN: 变量会自动跟着 ConfigMap 变 }
         because:
           en: Until the crash, the variable was still 10. Only files follow by themselves.

@@ -41,7 +41,7 @@ cases:
         right: true
         because:
           en: The shared kernel gives each its own view.
-          zh-CN: 共用的内核让每个容器看到的各不相同。
+          zh-CN: 内核虽然共用，各容器看到的却不同。
     do:
       - run: kubectl exec tool -- pkill -9 nginx
       - run: kubectl exec tool -- ps
@@ -60,7 +60,7 @@ cases:
       - run: kubectl run old --image=ubuntu:22.04 --labels=app=report -- sh -c 'uname -r; sleep infinity'
     situation:
       en: The pod `old` runs Ubuntu 22.04. A colleague wants a newer kernel, and suggests the image Ubuntu 24.04.
-      zh-CN: Pod `old` 运行的是 Ubuntu 22.04。同事想要更新的内核，建议改用 Ubuntu 24.04 镜像。
+      zh-CN: Pod `old` 运行的是 Ubuntu 22.04。同事想用新版内核，建议改用 Ubuntu 24.04 镜像。
     prediction:
       ask:
         en: You start it on the same node. Which kernel does it use?
@@ -71,11 +71,11 @@ cases:
           because:
             en: It uses the node’s kernel. A newer one takes a node upgrade or a virtual machine.
             zh-CN: 它用的是节点的内核。想要新内核，得升级节点或者用虚拟机。
-        - text: { en: 'A newer one, just for itself', zh-CN: 更新的内核，只给它自己用 }
+        - text: { en: 'A newer one, just for itself', zh-CN: 新版内核，只给它自己用 }
           because:
             en: A virtual machine would boot its own kernel, but a container boots nothing.
             zh-CN: 虚拟机会启动自己的内核，容器不会。
-        - text: { en: 'A newer one, as the whole node now does', zh-CN: 更新的内核，整个节点也跟着换 }
+        - text: { en: 'A newer one, as the whole node now does', zh-CN: 新版内核，整个节点也跟着换 }
           because:
             en: Starting a container does not change the node’s kernel.
             zh-CN: 启动容器不会改变节点的内核。
@@ -84,11 +84,11 @@ cases:
         right: true
         because:
           en: The image supplies programs and files. The kernel is the one that is already running.
-          zh-CN: 镜像提供程序和文件，内核用的是已经在运行的那个。
+          zh-CN: 镜像只提供程序和文件，内核用的是节点现成的。
       - text: { en: 'An image holds a whole system, with its kernel', zh-CN: 镜像里是完整的系统，包括内核 }
         because:
           en: An image of Ubuntu has Ubuntu’s programs and files, but no kernel to boot.
-          zh-CN: Ubuntu 镜像里有 Ubuntu 的程序和文件，但没有要启动的内核。
+          zh-CN: Ubuntu 镜像里有 Ubuntu 的程序和文件，但不带可启动的内核。
       - text: { en: The first container on a node sets the kernel for the others, zh-CN: 节点上的第一个容器决定其他容器的内核 }
         because:
           en: The kernel was running before any container. No image has a say in it.

@@ -40,7 +40,7 @@ cases:
         right: true
         because:
           en: A fresh start helps only if the cause has gone.
-          zh-CN: 原因消除了，重来才有用。
+          zh-CN: 问题解决了，重来才有用。
     do:
       - run: kubectl delete pod $POD(db)
       - run: kubectl logs deployment/db
@@ -52,7 +52,7 @@ cases:
       - ran: { command: logs, output: { contains: MYSQL_ROOT_PASSWORD } }
     says:
       en: The new pod crashes too, and its log asks for the same password.
-      zh-CN: 新 Pod 同样崩溃，日志里要的还是那个密码。
+      zh-CN: 新 Pod 同样崩溃，日志显示还是缺少密码。
 
   - cluster: { nodes: 2 }
     files:
@@ -80,7 +80,7 @@ cases:
         - text: { en: 'The same pod, still crashing', zh-CN: 还是这个 Pod，仍在崩溃 }
           because:
             en: The cause was outside the pod, and it has gone.
-            zh-CN: 原因在 Pod 之外，而且已经消除了。
+            zh-CN: 问题出在 Pod 之外，而且已经解决。
         - text: { en: 'The same pod, running', zh-CN: 还是这个 Pod，正常运行 }
           right: true
           because:
@@ -95,7 +95,7 @@ cases:
         right: true
         because:
           en: CrashLoopBackOff is only the wait. Once the cause has gone, a later attempt works.
-          zh-CN: CrashLoopBackOff 只是在等待。原因一消除，之后的尝试就会成功。
+          zh-CN: CrashLoopBackOff 只是在等待。问题一解决，再重试就会成功。
       - text: { en: CrashLoopBackOff means that the kubelet has given up, zh-CN: CrashLoopBackOff 表示 kubelet 已经放弃 }
         because:
           en: It never gives up. It only waits longer after each crash.

@@ -33,7 +33,7 @@ cases:
         right: true
         because:
           en: The work gets as far as the missing part.
-          zh-CN: 工作会进行到缺席的那个组件为止。
+          zh-CN: 哪个组件停了，流程就卡在哪一步。
       - text: { en: The scheduler starts containers, zh-CN: 容器由调度器来启动 }
         because:
           en: The kubelet starts containers. It cannot begin until the pod has been given its node.
@@ -69,7 +69,7 @@ cases:
           right: true
           because:
             en: You created `solo` yourself. Nobody is there to create the pod of `shop`.
-            zh-CN: '`solo` 是你自己创建的，而 `shop` 的 Pod 没有谁来创建。'
+            zh-CN: '`solo` 是你自己创建的，而 `shop` 的 Pod 没人创建。'
         - text: { en: The pods of both, zh-CN: 两者的 Pod 都会 }
           because:
             en: A Deployment is only a record until controllers make a ReplicaSet and pods for it.
@@ -82,12 +82,12 @@ cases:
       - text: { en: Every pod must pass through a controller before it can start, zh-CN: 每个 Pod 都要经过控制器才能启动 }
         because:
           en: The scheduler and the kubelets learn of a pod from the API server, whoever created it.
-          zh-CN: 不管 Pod 是谁创建的，调度器和 kubelet 都从 API 服务器得知它。
+          zh-CN: 不管 Pod 是谁创建的，调度器和 kubelet 都能从 API 服务器收到通知。
       - text: { en: The API server makes the pods when it stores a Deployment, zh-CN: API 服务器保存 Deployment 时就会生成 Pod }
         because:
           en: The API server only stores the Deployment. Controllers do the rest.
           zh-CN: API 服务器只保存 Deployment，后面的事由控制器来做。
-      - text: { en: 'Controllers create pods, and other parts get them running', zh-CN: 控制器负责创建 Pod，运行靠其他部分 }
+      - text: { en: 'Controllers create pods, and other parts get them running', zh-CN: 控制器只管创建 Pod，运行靠其他组件 }
         right: true
         because:
           en: Without controllers, only the step from a Deployment to its pods is missing.
@@ -107,4 +107,4 @@ cases:
       - objects: { kind: pod, name: solo, where: { status.phase: Running } }
     says:
       en: solo runs. The Deployment is stored, but nobody creates its pod.
-      zh-CN: solo 在运行。Deployment 已经保存，但没有谁为它创建 Pod。
+      zh-CN: solo 在运行。Deployment 已经保存，但没人为它创建 Pod。

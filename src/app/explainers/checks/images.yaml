@@ -80,11 +80,11 @@ cases:
           right: true
           because:
             en: Even node-1 asks the registry.
-            zh-CN: 就连 node-1 也要去问镜像仓库。
+            zh-CN: 就连 node-1 也得从仓库拉取。
         - text: { en: Only the one on node-1, zh-CN: 只有 node-1 上的能 }
           because:
             en: The image is in Docker’s own store, which Kubernetes does not use.
-            zh-CN: 镜像存在 Docker 自己那里，Kubernetes 并不使用。
+            zh-CN: Docker 的镜像单独存放，Kubernetes 不会去用。
         - text: { en: Both of them, zh-CN: 两个都能 }
           because:
             en: A build uploads nothing.

@@ -46,7 +46,7 @@ cases:
       - text: { en: A pod needs one of these labels, zh-CN: 选择算符里的标签，Pod 有一个就行 }
         because:
           en: All conditions must hold. A longer selector finds fewer pods, not more.
-          zh-CN: 所有条件都要满足。选择算符越长，选中的 Pod 只会越少。
+          zh-CN: 所有条件都要满足。条件越多，选中的 Pod 只会越少。
       - text: { en: Only a selector’s last label counts, zh-CN: 选择算符里只有最后一个标签算数 }
         because:
           en: All of them count. A pod with `env=prod` alone would be left out.
@@ -112,11 +112,11 @@ cases:
           right: true
           because:
             en: It no longer matches the Service, but still counts as one of the two replicas.
-            zh-CN: 它不再符合 Service 的选择算符，但仍然算两个副本之一。
+            zh-CN: 它不再符合 Service 的选择算符，但仍计入那两个副本。
         - text: { en: It goes on getting requests, zh-CN: 继续收到请求 }
           because:
             en: The Service wants `env=prod`, which this pod no longer has.
-            zh-CN: Service 要求 `env=prod`，而这个 Pod 已经没有了。
+            zh-CN: Service 要求 `env=prod`，而它已经不符合了。
     reasons:
       - text: { en: 'Each selector is checked separately, at every change', zh-CN: 每次变化后，各个选择算符分别重新判断 }
         right: true
@@ -130,7 +130,7 @@ cases:
       - text: { en: A Deployment counts the pods that its Service reaches, zh-CN: Deployment 数的是 Service 能访问到的 Pod }
         because:
           en: It counts with its own selector, and knows nothing about the Service.
-          zh-CN: 它用自己的选择算符来数，并不知道 Service。
+          zh-CN: 它按自己的选择算符清点，与 Service 无关。
       - text: { en: A pod is replaced only after it has stopped running, zh-CN: Pod 停止运行之后才会被顶替 }
         because:
           en: A running pod is replaced too if it stops matching. Changing `app` would have done that.
@@ -145,4 +145,4 @@ cases:
       - output: { of: "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^api-\S+$' }
     says:
       en: The Service has one pod left. The Deployment still counts two, and adds none.
-      zh-CN: Service 只剩一个 Pod。Deployment 数到的仍是两个，所以不会再补。
+      zh-CN: Service 只剩一个 Pod。Deployment 的副本仍是两个，所以不会再补。

@@ -29,7 +29,7 @@ cases:
         - text: { en: 'Both run, on one node', zh-CN: 两个都运行，在同一节点 }
           because:
             en: They would if they used different ports.
-            zh-CN: 要是用不同的端口，就会这样。
+            zh-CN: 两者用不同的端口，才会这样。
         - text: { en: 'Both run, on two nodes', zh-CN: 两个都运行，各占一个节点 }
           because:
             en: A pod is never split between nodes, even if its containers get in each other’s way.
@@ -42,7 +42,7 @@ cases:
       - text: { en: Containers are spread over nodes, zh-CN: 容器会分散到各个节点 }
         because:
           en: It can spread pods, but never the containers of one pod.
-          zh-CN: 它可以分散 Pod，但不会分散同一个 Pod 里的容器。
+          zh-CN: 会分散的是 Pod，同一个 Pod 里的容器不会分开。
       - text: { en: A pod runs one container at a time, zh-CN: Pod 一次只运行一个容器 }
         because:
           en: They all run together. Only the port is the trouble here.
@@ -71,11 +71,11 @@ cases:
       - run: kubectl run blog --image=nginx:1.27
     situation:
       en: The pod `blog` runs a web server on the only node. You start a second pod there, `wiki`, with another web server. Both listen on port 80.
-      zh-CN: Pod `blog` 在唯一的节点上运行着一个 Web 服务器。你在这个节点上再启动一个 Pod `wiki`，运行另一个 Web 服务器。两个服务器都监听 80 端口。
+      zh-CN: 集群只有一个节点，上面的 Pod `blog` 运行着 Web 服务器。你再启动一个 Pod `wiki`，运行另一个 Web 服务器。两个服务器都监听 80 端口。
     prediction:
       ask:
         en: Inside `blog`, you then ask `localhost` for its page. Which server answers?
-        zh-CN: 接着你在 `blog` 里访问 `localhost`。哪个服务器会应答？
+        zh-CN: 接着你在 `blog` 里访问 `localhost`。哪个服务器会响应？
       options:
         - text: { en: Always that of wiki, zh-CN: 总是 wiki 的 }
           because:

@@ -65,7 +65,7 @@ cases:
         right: true
         because:
           en: The update goes as far as that allows, and then stays stuck.
-          zh-CN: 更新会走到这个限度，然后卡在那里。
+          zh-CN: 缺的 Pod 达到这个数，更新就卡住了。
     do:
       - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:2.0
     view: { name: cluster, layers: [versions], without: [lanes] }
@@ -110,7 +110,7 @@ cases:
     prediction:
       ask:
         en: You release a version that starts and keeps running, but answers no requests. How does the update end?
-        zh-CN: 你发布了一个新版本，它能启动并一直运行，却不应答任何请求。这次更新的结局是什么？
+        zh-CN: 你发布了一个新版本，它能启动并一直运行，却不响应任何请求。这次更新的结果会怎样？
       options:
         - text: { en: 'It finishes, and all requests fail', zh-CN: 更新完成，请求全部失败 }
           right: true
@@ -130,7 +130,7 @@ cases:
         right: true
         because:
           en: The strategy protects you only if “ready” means that the program works.
-          zh-CN: 只有“就绪”真的代表程序能用，更新策略才保护得了你。
+          zh-CN: 只有“就绪”真的代表程序能用，更新策略才起作用。
       - text: { en: 'maxUnavailable: 0 ensures that working pods remain', zh-CN: 'maxUnavailable: 0 保证总有能用的 Pod' }
         because:
           en: It ensures that ready pods remain. Without a probe, a broken pod can be ready.

@@ -33,12 +33,12 @@ cases:
         - text: { en: It runs with memory from both nodes, zh-CN: 同时用两个节点的内存运行 }
           because:
             en: 4 GiB are left in all, but a pod must fit on one node.
-            zh-CN: 总共是还剩 4 GiB，但 Pod 必须放得进一个节点。
+            zh-CN: 加起来是还剩 4 GiB，但 Pod 只能放在一个节点上。
         - text: { en: It has to wait without a node, zh-CN: 分不到节点，一直等着 }
           right: true
           because:
             en: Each node has only 2 GiB that nobody has requested.
-            zh-CN: 每个节点都只剩 2 GiB 没被请求。
+            zh-CN: 每个节点都只剩 2 GiB 可以预留。
     reasons:
       - text: { en: The scheduler measures real use, zh-CN: 调度器测量的是实际用掉了多少内存 }
         because:
@@ -56,7 +56,7 @@ cases:
       - text: { en: A node takes one pod with a request, zh-CN: 一个节点只能放一个请求内存的 Pod }
         because:
           en: A node takes as many as fit. A request of 1 GiB would have found room.
-          zh-CN: 放得下多少就放多少。如果只请求 1 GiB，就有位置。
+          zh-CN: 只要资源够，放几个都行。如果只请求 1 GiB，就放得下。
     do:
       - apply: idle.yaml
         replace: [{ from: 'name: bee', to: 'name: cat' }, { from: 6Gi, to: 3Gi }]
@@ -101,7 +101,7 @@ cases:
           right: true
           because:
             en: That node now has room, and the scheduler notices.
-            zh-CN: 那个节点现在有位置了，调度器会发现。
+            zh-CN: 那个节点现在放得下了，调度器会发现。
         - text: { en: It starts beside bee, zh-CN: 在 bee 所在的节点上启动 }
           because:
             en: That node still has only 1 CPU left.
@@ -109,21 +109,21 @@ cases:
         - text: { en: It waits until you apply it again, zh-CN: 继续等，直到你重新应用它 }
           because:
             en: Your pod is still stored, so you need not ask again.
-            zh-CN: 你的 Pod 一直保存着，不用再提一次。
+            zh-CN: Pod 一直保存在集群里，不用重新提交。
     reasons:
       - text: { en: The scheduler decides only once about each pod, zh-CN: 对每个 Pod，调度器只判断一次 }
         because:
           en: The decision is final only once the pod has a node.
-          zh-CN: 要等 Pod 分到了节点，决定才不再改变。
+          zh-CN: Pod 分到节点之后，结果才不再改变。
       - text: { en: The scheduler fills one node before it uses another, zh-CN: 调度器先填满一个节点，再用下一个 }
         because:
           en: By default it prefers emptier nodes, and it never picks one without room.
           zh-CN: 它默认更喜欢空一些的节点，而且绝不会选放不下的。
-      - text: { en: The scheduler tries again when room becomes free, zh-CN: 有位置空出来时，调度器会再试 }
+      - text: { en: The scheduler tries again when room becomes free, zh-CN: 有资源空出来时，调度器会再试 }
         right: true
         because:
           en: A waiting pod gets another turn after any change that could help it.
-          zh-CN: 只要出现可能有帮助的变化，等待中的 Pod 就会再轮到一次。
+          zh-CN: 只要变化可能带来空位，调度器就会重试等待中的 Pod。
       - text: { en: A waiting pod takes the place of any deleted pod, zh-CN: 只要有 Pod 被删，等待的 Pod 就会顶上 }
         because:
           en: It must still fit. If too little had been freed, it would go on waiting.

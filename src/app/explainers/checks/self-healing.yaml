@@ -10,16 +10,16 @@ cases:
         en: Its program crashes. What do you find soon afterwards?
         zh-CN: 它的程序崩溃了。过一会儿你会看到什么？
       options:
-        - text: { en: 'The same pod, running again', zh-CN: 还是它，又在运行了 }
+        - text: { en: 'The same pod, running again', zh-CN: 原 Pod 又运行起来了 }
           right: true
           because:
             en: The pod still exists.
             zh-CN: Pod 本身还在。
-        - text: { en: A new pod in its place, zh-CN: 一个顶替它的新 Pod }
+        - text: { en: A new pod in its place, zh-CN: 一个新 Pod 顶替了它 }
           because:
             en: No pod was lost, and nothing here could create one.
-            zh-CN: Pod 并没有丢，这里也没有谁会创建新 Pod。
-        - text: { en: 'The same pod, stopped', zh-CN: 还是它，但已经停了 }
+            zh-CN: Pod 并没有丢，何况也没人会创建新 Pod。
+        - text: { en: 'The same pod, stopped', zh-CN: 原 Pod 还在，但停了 }
           because:
             en: Restarting a container takes no Deployment.
             zh-CN: 重启容器不需要 Deployment。
@@ -27,7 +27,7 @@ cases:
       - text: { en: Only Deployments are repaired, zh-CN: 有 Deployment 才会修复 }
         because:
           en: That is true of a lost pod, but not of a crashed container.
-          zh-CN: 对丢失的 Pod 是这样，对崩溃的容器不是。
+          zh-CN: 补 Pod 才需要它，重启容器不需要。
       - text: { en: A kubelet restarts containers, zh-CN: kubelet 会重启容器 }
         right: true
         because:
@@ -52,7 +52,7 @@ cases:
       objects: { kind: pod, name: solo, where: { 'status.containerStatuses[0].restartCount': 1, 'status.containerStatuses[0].ready': true } }
     says:
       en: It is the same pod, with one restart.
-      zh-CN: 还是原来的 Pod，记了一次重启。
+      zh-CN: 还是原来的 Pod，重启次数加一。
 
   - cluster: { nodes: 2 }
     setup:
@@ -71,12 +71,12 @@ cases:
         - text: { en: The pods of both, zh-CN: 两者的 Pod 都在 }
           because:
             en: Pods do not move. They can only be replaced, and nothing replaces `solo`.
-            zh-CN: Pod 不会搬家，只能被替换，而没有谁来替换 `solo`。
+            zh-CN: Pod 不会搬家，只能重建，而没人会重建 `solo`。
         - text: { en: Only a pod of shop, zh-CN: 只有 shop 的 Pod }
           right: true
           because:
             en: After some minutes, `shop` gets a new pod. Nothing asks for another `solo`.
-            zh-CN: 几分钟后 `shop` 会有新 Pod，但没有谁会再要一个 `solo`。
+            zh-CN: 几分钟后 `shop` 会有新 Pod，但没人会重建 `solo`。
         - text: { en: No pod of either kind, zh-CN: 两者的 Pod 都不在 }
           because:
             en: Kubernetes waits some minutes for the node, and then replaces the Deployment’s pod.
@@ -85,12 +85,12 @@ cases:
       - text: { en: Kubernetes moves the pods of a dead node elsewhere, zh-CN: Kubernetes 会把故障节点上的 Pod 搬走 }
         because:
           en: A pod stays on its node for life. A pod that seems to have moved is a new one.
-          zh-CN: Pod 一生都在同一个节点上。看着像搬家，其实是新建了一个。
+          zh-CN: Pod 从不更换节点。看着像搬家，其实是新建了一个。
       - text: { en: Only a pod’s own kubelet can bring the program back, zh-CN: 只有原节点的 kubelet 才能恢复程序 }
         because:
           en: The kubelet restarts containers. A ReplicaSet can create a new pod without it.
           zh-CN: kubelet 负责重启容器，而 ReplicaSet 不靠它也能创建新 Pod。
-      - text: { en: A lost pod is replaced only if something keeps count, zh-CN: 有谁在管数量，丢失的 Pod 才会补上 }
+      - text: { en: A lost pod is replaced only if something keeps count, zh-CN: 有控制器清点，丢失的 Pod 才会补上 }
         right: true
         because:
           en: The Deployment wants one pod, so a controller creates another.
@@ -111,4 +111,4 @@ cases:
       - objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-1, status.phase: Running } }
     says:
       en: shop has a new pod on node-1. Nothing replaces solo.
-      zh-CN: shop 在 node-1 上有了新 Pod，solo 则没有谁来替换。
+      zh-CN: shop 在 node-1 上有了新 Pod，solo 却没人重建。

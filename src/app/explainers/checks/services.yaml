@@ -14,7 +14,7 @@ cases:
         - text: { en: Only the old two, zh-CN: 只有原来的两个 }
           because:
             en: The Service takes every matching pod, whoever made it and whenever.
-            zh-CN: 只要符合选择算符，不管是谁、在什么时候创建的，Service 都会用它。
+            zh-CN: 只要符合选择算符，不管是谁、在什么时候创建的，Service 都会选中。
         - text: { en: All three of them, zh-CN: 三个 Pod 都会 }
           right: true
           because:
@@ -28,7 +28,7 @@ cases:
       - text: { en: A Service belongs to one Deployment, zh-CN: Service 属于某一个 Deployment }
         because:
           en: A Service knows nothing about Deployments. It sees only pods and their labels.
-          zh-CN: Service 并不知道 Deployment，它只看 Pod 和它们的标签。
+          zh-CN: Service 不关心 Deployment，只看 Pod 和它们的标签。
       - text: { en: A Service’s list of pods is fixed, zh-CN: Service 的 Pod 名单是固定的 }
         because:
           en: The list changes whenever pods come or go. That is why callers can rely on it.
@@ -80,7 +80,7 @@ cases:
             en: The name went with the Service. The pods never depended on it.
             zh-CN: 名字随 Service 一起没了，而 Pod 本来就不依赖它。
     reasons:
-      - text: { en: A Service is only a name and an address in front of pods, zh-CN: Service 只是 Pod 前面的名字和地址 }
+      - text: { en: A Service is only a name and an address in front of pods, zh-CN: Service 只是给 Pod 提供名字和地址 }
         right: true
         because:
           en: The Deployment keeps the pods running, and the Service lets others find them.
@@ -109,4 +109,4 @@ cases:
       - ran: { command: wget, output: { contains: bad address } }
     says:
       en: Both pods still run, but the name shop leads nowhere.
-      zh-CN: 两个 Pod 都还在运行，但 shop 这个名字已经找不到了。
+      zh-CN: 两个 Pod 都还在运行，但 shop 这个名字已经解析不了。

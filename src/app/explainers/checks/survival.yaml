@@ -26,12 +26,12 @@ cases:
           right: true
           because:
             en: All replicas are lost together.
-            zh-CN: 所有副本都一起丢了。
+            zh-CN: 所有副本同时宕机了。
     reasons:
-      - text: { en: 'Of three replicas, one always remains', zh-CN: 有三个副本，总会剩下一个来应答 }
+      - text: { en: 'Of three replicas, one always remains', zh-CN: 有三个副本，总会剩下一个来响应 }
         because:
           en: Replicas on the same node fail together.
-          zh-CN: 同一个节点上的副本会一起倒下。
+          zh-CN: 同一个节点上的副本会一起宕机。
       - text: { en: Kubernetes first waits for the node, zh-CN: Kubernetes 会先等节点恢复 }
         right: true
         because:
@@ -56,7 +56,7 @@ cases:
       - objects: { kind: pods, count: 3, where: { spec.nodeName: node-2, status.phase: Running } }
     says:
       en: Visits failed for about six minutes, until new pods ran on node-2.
-      zh-CN: 访问失败了大约六分钟，直到新 Pod 在 node-2 上运行起来。
+      zh-CN: 网店中断了大约六分钟，直到新 Pod 在 node-2 上运行起来。
 
   - cluster: { nodes: 2 }
     files:
@@ -100,7 +100,7 @@ cases:
           right: true
           because:
             en: A ready pod answers at every moment, but each old container takes its photos with it.
-            zh-CN: 始终有就绪的 Pod 在应答，但每个旧容器都带走了自己的照片。
+            zh-CN: 始终有就绪的 Pod 在响应，但照片都随旧容器一起没了。
         - text: { en: Neither photos nor visits, zh-CN: 照片没丢，访问也没有失败 }
           because:
             en: The site stays up, but the new containers start from the image, without photos.
@@ -114,7 +114,7 @@ cases:
         because:
           en: Replicas run the same program, but each has only the files that it wrote.
           zh-CN: 副本运行的是同一个程序，但各自只有自己写的文件。
-      - text: { en: Replacing a pod always drops its files and some visits, zh-CN: 换 Pod 总会丢掉文件和一些访问 }
+      - text: { en: Replacing a pod always drops its files and some visits, zh-CN: 换 Pod 总会丢文件，也总有访问失败 }
         because:
           en: Visits need not fail. The probe and the pause prevent that.
           zh-CN: 访问不一定失败，探针和停止前的等待就能避免。
@@ -122,7 +122,7 @@ cases:
         right: true
         because:
           en: Data needs a place that outlives the pods, such as a PersistentVolumeClaim.
-          zh-CN: 数据得放在比 Pod 活得久的地方，比如 PVC。
+          zh-CN: 数据得放在不随 Pod 消失的地方，比如 PVC。
       - text: { en: Files are lost only if the new pod gets another node, zh-CN: 新 Pod 换了节点，文件才会丢 }
         because:
           en: A container’s files go with the container, even on the same node.

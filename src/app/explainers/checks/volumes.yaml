@@ -69,11 +69,11 @@ cases:
         because:
           en: A Deployment updates by replacing whole pods.
           zh-CN: Deployment 更新时，换的是整个 Pod。
-      - text: { en: Only a claim outlives the replaced pod, zh-CN: 更新会换 Pod，只有 PVC 比 Pod 活得久 }
+      - text: { en: Only a claim outlives the replaced pod, zh-CN: 更新会换 Pod，只有 PVC 不随 Pod 消失 }
         right: true
         because:
           en: Data lasts as long as the place where it is kept.
-          zh-CN: 数据放在哪里，寿命就和那里一样长。
+          zh-CN: 存放的地方还在，数据就还在。
       - text: { en: Each new image fills the volumes afresh, zh-CN: 每换一次镜像，卷都会按镜像重新填充 }
         because:
           en: A volume is separate from the image, which does not overwrite it.
@@ -136,16 +136,16 @@ cases:
           right: true
           because:
             en: The `emptyDir` lasts as long as the pod. `/home` went with the old container.
-            zh-CN: '`emptyDir` 和 Pod 同寿，`/home` 则随旧容器一起没了。'
+            zh-CN: 'Pod 在，`emptyDir` 就在，`/home` 则随旧容器一起没了。'
     reasons:
       - text: { en: A restart runs the program again in the container that it had before, zh-CN: 重启是在原来的容器里再运行一次程序 }
         because:
           en: The pod is the same, but the container is new.
           zh-CN: Pod 还是原来的，容器却是新的。
-      - text: { en: Only a PersistentVolumeClaim keeps files through a crash, zh-CN: 只有 PVC 里的文件才经得起崩溃 }
+      - text: { en: Only a PersistentVolumeClaim keeps files through a crash, zh-CN: 只有 PVC 里的文件才扛得住崩溃 }
         because:
           en: You need a claim to outlive the pod. For a crash, an `emptyDir` is enough.
-          zh-CN: 要比 Pod 活得久才需要 PVC。应付崩溃，`emptyDir` 就够了。
+          zh-CN: 换 Pod 也不丢，才需要 PVC。应付崩溃，`emptyDir` 就够了。
       - text: { en: 'A restart makes a new container, and volumes belong to the pod', zh-CN: 重启换的是容器，而卷属于 Pod }
         right: true
         because:

@@ -19,17 +19,17 @@ cases:
     prediction:
       ask:
         en: You apply the same file again, unchanged. What runs afterwards?
-        zh-CN: 你把这个文件原样再应用一次。之后运行着什么？
+        zh-CN: 把这个文件原样再应用一次，结果会怎样？
       options:
         - text: { en: A second pod as well, zh-CN: 又多了一个 Pod }
           because:
             en: The file asks for one pod named `blog`, however often you send it.
-            zh-CN: 不管发送多少次，文件要的都只是一个名叫 `blog` 的 Pod。
+            zh-CN: 不管应用多少次，文件都只要求一个名叫 `blog` 的 Pod。
         - text: { en: The same pod as before, zh-CN: 还是原来那个 Pod }
           right: true
           because:
             en: It is there already.
-            zh-CN: 文件要的东西已经有了。
+            zh-CN: 文件要求的 Pod 已经有了。
         - text: { en: A new pod in its place, zh-CN: 换成了一个新 Pod }
           because:
             en: The running pod already matches the file, so Kubernetes leaves it alone.
@@ -38,8 +38,8 @@ cases:
       - text: { en: A file orders one more start, zh-CN: 文件是“再启动一个”的命令 }
         because:
           en: A file describes a result. For a second pod, you must ask for one with another name.
-          zh-CN: 文件描述的是结果。想要第二个 Pod，得换个名字再要一个。
-      - text: { en: A file says what should exist, zh-CN: 文件说的是应该有什么 }
+          zh-CN: 文件描述的是结果。想要第二个 Pod，得另起一个名字。
+      - text: { en: A file says what should exist, zh-CN: 文件描述的是最终结果 }
         right: true
         because:
           en: Kubernetes acts only on a difference.
@@ -62,7 +62,7 @@ cases:
       - ran: { command: apply, output: { contains: unchanged } }
     says:
       en: Kubernetes answers “unchanged”, and the same pod keeps running.
-      zh-CN: Kubernetes 回答 unchanged（没有变化），原来的 Pod 继续运行。
+      zh-CN: Kubernetes 返回 unchanged（没有变化），原来的 Pod 继续运行。
 
   - cluster: { nodes: 2 }
     setup:
@@ -79,7 +79,7 @@ cases:
         - text: { en: It waits until node-1 is back, zh-CN: 它一直等到 node-1 恢复 }
           because:
             en: The pod is not meant for any particular node. One working node is enough.
-            zh-CN: 这个 Pod 并没有指定给哪个节点，有一个正常的节点就够了。
+            zh-CN: 这个 Pod 没有指定节点，只要有一个节点正常就行。
         - text: { en: You must choose a node, zh-CN: 你必须选一个节点 }
           because:
             en: Choosing the machine is work that Kubernetes does for you.

@@ -98,7 +98,7 @@ stops:
         - configMapRef: {name: site}
     says:
       en: The value is copied as a container starts. Visitors now get 12.
-      zh-CN: 容器启动时复制了这个值，访客看到的是 12。
+      zh-CN: 容器启动时读取了这个值，访客看到的是 12。
     goal:
       traffic: { service: site, page: { contains: 'Today: 12' } }
 
@@ -133,7 +133,7 @@ stops:
       subPath: PRICE
     says:
       en: The new pod has the same value three times.
-      zh-CN: 同一个值在新 Pod 里有三份。
+      zh-CN: 这个值在新 Pod 里存了三份。
     goal:
       exec: { selector: app=site, command: &copies 'echo $PRICE $(cat /config/PRICE) $(cat /etc/price)', equals: 12 12 12 }
 
@@ -181,18 +181,18 @@ stops:
     subject: [newPods]
     says:
       en: A restart replaces the pod, and visitors get 20.
-      zh-CN: 重启换上了新 Pod，访客看到的是 20。
+      zh-CN: 重启后换了新 Pod，访客看到的是 20。
     goal:
       exec: { selector: app=site, command: *copies, equals: 20 20 20 }
     choices:
-      - label: { en: Apply it again, zh-CN: 再 apply 一次 }
+      - label: { en: Apply it again, zh-CN: 再应用一次 }
         do:
           - apply: site.yaml
         cause: none
         subject: [variable:PRICE, copies:subPath]
         says:
           en: The Deployment itself is unchanged, so the old pod stays, with its old values.
-          zh-CN: Deployment 本身没有变化，旧 Pod 带着旧值继续运行。
+          zh-CN: Deployment 本身没有变化，旧 Pod 继续运行，仍用旧值。
         goal: [*onlyFolder, { ran: { command: apply, output: { contains: unchanged } } }]
 
   - name: { en: A Secret, zh-CN: Secret }
@@ -236,11 +236,11 @@ quiz:
     zh-CN: 两个 Pod 通过环境变量读取 Secret 里的密码。你修改了 Secret，一小时后扩容到三个，其间没有发生重启。哪些 Pod 拿到的是新密码？
   options:
     - text: { en: All three of the pods, zh-CN: 三个 Pod 全都是 }
-      because: { en: A running container’s variables are never updated., zh-CN: 运行中的容器，环境变量不会更新。 }
+      because: { en: A running container’s variables are never updated., zh-CN: 容器运行期间，环境变量不会更新。 }
     - text: { en: None of them, zh-CN: 一个也没有 }
       because: { en: 'The Deployment holds a reference to the Secret, not its old value.', zh-CN: Deployment 里存的是对 Secret 的引用，不是旧值。 }
     - text: { en: Only the third, zh-CN: 只有第三个 }
       right: true
-      because: { en: Each container copies the value when it starts., zh-CN: 每个容器都在自己启动时复制当时的值。 }
+      because: { en: Each container copies the value when it starts., zh-CN: 每个容器读到的都是自己启动时的值。 }
 lesson: site-settings
 docs: /docs/concepts/configuration/configmap/

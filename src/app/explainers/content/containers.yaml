@@ -131,7 +131,7 @@ stops:
         subject: [hostPid]
         says:
           en: The node, their host, sees them all, and gives them other numbers.
-          zh-CN: 节点是它们的宿主机，看得到所有进程，给的是另一套编号。
+          zh-CN: 节点是容器的宿主机，看得到所有进程，只是编号不同。
         goal:
           ran: { command: grep, output: { matches: '(?s)kubelet.*http-echo.*sleep' } }
 
@@ -141,14 +141,14 @@ stops:
     deeper: true
     text:
       en: A host cannot list the processes inside a virtual machine, but a container’s process is one of its own. We kill `http-echo`, the program in [the container app](#sandbox-container:name=app), with an ordinary command on the host. Watch [the other container](#sandbox-container:name=shell) too.
-      zh-CN: 宿主机列不出虚拟机里的进程，容器的进程却就是宿主机自己的进程。我们在宿主机上用一条普通命令杀死[容器 app](#sandbox-container:name=app) 里的程序 `http-echo`。也留意[另一个容器](#sandbox-container:name=shell)。
+      zh-CN: 宿主机看不到虚拟机里的进程，而容器的进程就是宿主机上的进程。我们在宿主机上用一条普通命令杀死[容器 app](#sandbox-container:name=app) 里的程序 `http-echo`，同时留意[另一个容器](#sandbox-container:name=shell)。
     note:
       en: The host can kill it like any other process. The kubelet starts app again, with a new PID on the host. It joins the namespaces that pause still holds, so the IP address stays. shell runs on untouched.
-      zh-CN: 在主机上可以像对待普通进程一样杀死它。kubelet 重新启动 app，它在主机上的 PID 变了。新进程加入 pause 仍然持有的命名空间，所以 IP 不变。shell 完全不受影响。
+      zh-CN: 在宿主机上可以像对待普通进程一样杀死它。kubelet 重启 app，它在宿主机上的 PID 变了。新进程加入 pause 仍然持有的命名空间，所以 IP 不变。shell 完全不受影响。
     poll:
       question:
         en: We kill app’s process from the host. What happens to the pod?
-        zh-CN: 在主机上杀死 app 的进程，这个 Pod 会怎样？
+        zh-CN: 在宿主机上杀死 app 的进程，这个 Pod 会怎样？
       options:
         - en: app restarts; same IP
           zh-CN: app 重启，IP 不变
@@ -264,7 +264,7 @@ stops:
     unnamed: all
     says:
       en: The kernel holds busy at 0.5 CPU, although the node has CPUs to spare.
-      zh-CN: 尽管节点还有空闲的 CPU，内核仍把 busy 压在 0.5 个 CPU。
+      zh-CN: 尽管节点还有空闲的 CPU，内核仍只给 busy 0.5 个 CPU。
     goal:
       objects: { kind: pod, name: busy, where: { status.phase: Running, 'spec.containers[0].resources.limits.cpu': 500m } }
     lines: |
@@ -299,7 +299,7 @@ stops:
       zh-CN: 达到内存限制
     text:
       en: A neighbour could take all the memory that your site needs. So the kernel meters each container with a **cgroup**. We try [greedy](pods/default/greedy) on the emptied node, with a **memory limit**. **OOMKilled** stands for “out of memory”.
-      zh-CN: 邻居可能占光你的网站要用的内存。所以内核用 **cgroup** 统计每个容器的用量。我们清空节点，运行设了**内存限制值**的 [greedy](pods/default/greedy)。**OOMKilled** 表示内存不足。
+      zh-CN: 别的容器可能占光内存，让网站没得用。所以内核用 **cgroup** 统计每个容器的用量。我们清空节点，运行设了**内存限制值**的 [greedy](pods/default/greedy)。**OOMKilled** 表示内存不足。
     aside:
       en: A CPU limit only slows a program down, because a process can wait for CPU time, but not for memory. One kernel enforces all these boundaries, so a flaw in it endangers every container on the machine.
       zh-CN: CPU 限制值只会让程序变慢，因为 CPU 时间不够可以等，内存不够却等不来。所有这些隔离都靠同一个内核来保证，内核一旦有漏洞，整台机器上的容器都有危险。
@@ -348,7 +348,7 @@ quiz:
   stop: 1
   ask:
     en: A program needs a newer Linux kernel than its host has. Where can it run on that host?
-    zh-CN: 一个程序需要比宿主机更新的 Linux 内核。在这台宿主机上，它可以在哪里运行？
+    zh-CN: 某程序要求的 Linux 内核版本比宿主机的高。在这台宿主机上，它可以在哪里运行？
   options:
     - text: { en: In a virtual machine, zh-CN: 虚拟机里 }
       right: true

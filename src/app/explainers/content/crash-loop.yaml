@@ -183,7 +183,7 @@ stops:
       zh-CN: kubelet 永远不会放弃。那么，怎样才能让[你的网页](#visitor-window)回来？
     aside:
       en: Waiting helps only if the cause passes by itself, such as another server that is still starting.
-      zh-CN: 只有原因会自行消失时，等待才有用，比如依赖的服务还没启动完。
+      zh-CN: 只有问题会自行消失时，等待才有用，比如依赖的服务还没启动完。
     label: { en: Set PRICE, zh-CN: 设置 PRICE }
     do:
       - run: kubectl create configmap site --from-literal=PRICE=20
@@ -198,7 +198,7 @@ stops:
         - configMapRef: {name: site}
     says:
       en: A new pod gets PRICE from your ConfigMap, and your site is back.
-      zh-CN: 新 Pod 从 ConfigMap 拿到了 PRICE，你的网站回来了。
+      zh-CN: 新 Pod 从 ConfigMap 拿到了 PRICE，你的网站恢复了。
     goal:
       - objects: { kind: pod, name: site, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 0 } }
       - traffic: { service: site, failed: { max: 0 }, seconds: 1 }
@@ -271,10 +271,10 @@ quiz:
       because:
         en: That would show OOMKilled and exit code 137.
         zh-CN: 那样会显示 OOMKilled，退出码是 137。
-    - text: { en: The program simply finishes, zh-CN: 程序做完就退出了 }
+    - text: { en: The program simply finishes, zh-CN: 程序跑完就退出了 }
       right: true
       because:
         en: A Deployment’s containers are restarted after any exit. So a Deployment is wrong for work that ends.
-        zh-CN: Deployment 的容器不管怎样退出都会被重启。所以会结束的任务不适合用 Deployment。
+        zh-CN: Deployment 的容器不管怎样退出都会被重启，所以一次性任务不适合用 Deployment。
 lesson: site-crash
 docs: /docs/tasks/debug/debug-application/debug-pods/

@@ -63,7 +63,7 @@ stops:
       zh-CN: 网站应该能自己恢复。所以这次[你](kubectl)提交一个 Deployment，要求运行三份，也就是三个**副本**。你提出的要求叫**期望状态**。
     aside:
       en: There are three checks. The API server **authenticates** you (who are you?), **authorizes** you (may you do this?) and **admits** the request (is it acceptable?). The database is **etcd**, and each record in it is an **object**.
-      zh-CN: 检查共有三关：**认证**（你是谁）、**鉴权**（有没有权限）和**准入**（请求是否合规）。这个数据库叫 **etcd**，其中的每条记录称为一个**对象**。
+      zh-CN: 检查共有三关：**认证**（你是谁）、**鉴权**（有没有权限）和**准入**（请求是否合规）。所用的数据库叫 **etcd**，其中每条记录称为一个**对象**。
     note:
       en: 'The manifest says what we want, not how to get there: three replicas of one pod. kubectl sends it to the API server, which checks it and stores it as the desired state. That is all that apply does. There is a Deployment now, but not a single pod.'
       zh-CN: 清单只描述想要什么，不描述怎么做：同一个 Pod 要三个副本。kubectl 把它发给 API 服务器，后者检查之后把它存为期望状态。apply 做的事到此为止：Deployment 已经存在，但还没有任何 Pod。
@@ -81,7 +81,7 @@ stops:
       right: 2
       whyNot:
         - en: Our request contains no pods, only a Deployment that asks for them. The pods are created later.
-          zh-CN: 我们的请求里没有 Pod，只有一个要求三个 Pod 的 Deployment。Pod 是之后才创建的。
+          zh-CN: 我们只提交了一个 Deployment，它要求的三个 Pod 是之后才创建的。
         - en: The API server stores only the object that we sent. Another part of the cluster creates the pods afterwards.
           zh-CN: API 服务器只存下我们提交的对象，Pod 要由别的组件随后创建。
     do:
@@ -106,7 +106,7 @@ stops:
       zh-CN: 控制器创建 Pod
     text:
       en: A **controller** [compares](kube-controller-manager) the desired state with what exists. One makes a **ReplicaSet** for your Deployment. [Its job](#stored-ReplicaSet-*) is to keep the number of pods right.
-      zh-CN: '**控制器**负责[对比](kube-controller-manager)期望状态和实际情况。其中一个为你的 Deployment 创建 **ReplicaSet**，[它的职责](#stored-ReplicaSet-*)是保持 Pod 的数量。'
+      zh-CN: '**控制器**负责[对比](kube-controller-manager)期望状态和实际情况。其中一个控制器为 Deployment 创建 **ReplicaSet**，用来[维持 Pod 的数量](#stored-ReplicaSet-*)。'
     aside:
       en: Controllers do not ask again and again. They **watch** the API server, which tells them of each change. The built-in controllers run together in one program, the **controller manager**.
       zh-CN: 控制器并不反复询问，而是**监视** API 服务器，一有变化就会收到通知。内置的控制器同在一个程序里运行，叫**控制器管理器**。
@@ -151,7 +151,7 @@ stops:
         - en: The first node that fits may not be the best, so the scheduler compares the nodes that fit.
           zh-CN: 第一个放得下的节点未必最合适，所以调度器会比较放得下的节点。
         - en: It can look like that, but the pods spread out because a node that already has one of them scores lower.
-          zh-CN: 看起来像是轮流，其实是已经分到同类 Pod 的节点得分较低，Pod 才分散开的。
+          zh-CN: 看着像轮流，其实是因为已有同类 Pod 的节点得分较低，Pod 才分散开了。
     until: schedule
     unnamed: [kube-apiserver, kubelet, cni, csi-node]
     play: all
@@ -167,7 +167,7 @@ stops:
       zh-CN: 绑定
     text:
       en: The scheduler never contacts a node. It sends its choice to [the API server](kube-apiserver), which writes it into [each pod’s record](#stored-Pod-*). This is the scheduler’s **binding**. Each node has [an agent](kubelet/*), the **kubelet**. It watches for pods that are bound to its node, and so learns of its new work.
-      zh-CN: 调度器从不直接联系节点。它把结果交给 [API 服务器](kube-apiserver)，写进[各个 Pod 的记录](#stored-Pod-*)，这一步叫做**绑定**。每个节点上都有[一个代理程序](kubelet/*)，叫 **kubelet**。它监视着绑定到本节点的 Pod，因此马上知道来了新任务。
+      zh-CN: 调度器从不直接联系节点。它把结果交给 [API 服务器](kube-apiserver)，写进[各个 Pod 的记录](#stored-Pod-*)，这一步叫作**绑定**。每个节点上都有[一个代理程序](kubelet/*)，叫 **kubelet**。它监视着绑定到本节点的 Pod，因此马上知道来了新任务。
     deeper: true
     note:
       en: The scheduler sends its choice to the API server as a binding. It prefers to spread replicas, so each node gets one. The scheduler never talks to a node, and nothing runs yet.
@@ -212,7 +212,7 @@ stops:
       zh-CN: 接下来，[API 服务器](kube-apiserver)会通知被选中节点的 kubelet。启动[容器](#sandbox-container)需要镜像，还需要**沙箱**，也就是带着 IP 地址的 Pod 外壳。
     aside:
       en: The kubelet leaves this work to the container runtime, which pulls the image and starts the container in the pod’s sandbox.
-      zh-CN: 这些活 kubelet 是交给容器运行时去做的：由它拉取镜像，并在 Pod 的沙箱里启动容器。
+      zh-CN: kubelet 把这些活交给容器运行时，由它拉取镜像，并在 Pod 的沙箱里启动容器。
     note:
       en: Each node’s kubelet starts the pods that were given to its node, and reports back.
       zh-CN: 各节点的 kubelet 启动分给本节点的 Pod，再上报状态。
@@ -248,7 +248,7 @@ stops:
       zh-CN: 只改一个数字
     text:
       en: Ask for [two more](newPods) replicas. Then stop one part, and see how far they get.
-      zh-CN: 再要[两个](newPods)副本。然后停掉一个组件，看看它们能走到哪一步。
+      zh-CN: 再加[两个](newPods)副本。然后停掉一个组件，看看流程会卡在哪一步。
     label: { en: All running, zh-CN: 全部正常 }
     note:
       en: 'Scaling changes one field, and the same chain runs again. Let the class name each component before it lights up. The controller acts only on the difference: it creates two pods and leaves the other three alone.'
@@ -281,7 +281,7 @@ stops:
         subject: [etcd]
         says:
           en: The Deployment asks for five, but nobody creates the two pods.
-          zh-CN: Deployment 已经要求五个，却没有谁去创建那两个 Pod。
+          zh-CN: Deployment 已经要求五个，却没人创建新增的两个 Pod。
         goal:
           - objects: { kind: deployment, name: site, where: { spec.replicas: 5 } }
           - objects: { kind: pods, count: 3 }

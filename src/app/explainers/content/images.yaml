@@ -107,7 +107,7 @@ stops:
   - name: { en: Build, zh-CN: 构建 }
     text:
       en: 'Visitors still get one line. To reach every container, a page must be in the image. A **Dockerfile** is [the recipe](#image-dockerfile): `FROM` names an image to start from, each `COPY` adds files, and the rest says what to run. We **build** it.'
-      zh-CN: 访客看到的还是那一句话。要让每个容器都有页面，就得把它放进镜像。**Dockerfile** 就是镜像的[配方](#image-dockerfile)：`FROM` 指定从哪个镜像开始，每条 `COPY` 加入一些文件，其余两行说明运行什么。我们来**构建**它。
+      zh-CN: 访客看到的还是那句欢迎语。要让每个容器都有页面，就得把页面放进镜像。**Dockerfile** 就是镜像的[配方](#image-dockerfile)：`FROM` 指定基础镜像，每条 `COPY` 加入一些文件，其余两行说明运行什么。我们来**构建**镜像。
     keywords: [docker build, FROM, COPY, 镜像分层]
     do:
       - run: docker build -t student/site:v1 .

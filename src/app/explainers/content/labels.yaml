@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Label 有什么作用, ReplicaSet 和 ReplicationController 的区别, 修改 Pod 的标签会怎样, 标签和注解的区别, ReplicaSet 如何维持副本数, selector 和 labels 是什么关系]
 answer:
   en: Things carry name tags, and whatever needs them asks for a tag, not for a name. A Service or a ReplicaSet takes every pod whose labels meet its selector.
-  zh-CN: 给东西贴上记号，要用时按记号去找，而不是按名字。只要 Pod 的标签符合选择算符，Service 或 ReplicaSet 就会选中它。
+  zh-CN: 给对象贴上标签，查找时只认标签，不认名字。只要 Pod 的标签符合选择算符，Service 或 ReplicaSet 就会选中它。
 
 cluster:
   nodes: 1
@@ -144,9 +144,9 @@ stops:
       names: { output: 'kubectl get pods "--selector=$KNOB(conditions)" -o jsonpath={.items[*].metadata.name}' }
     results:
       - seen: { names: null }
-        says: { en: 'All conditions must hold, and no pod meets them all.', zh-CN: 所有条件必须同时满足，没有一个 Pod 做得到。 }
+        says: { en: 'All conditions must hold, and no pod meets them all.', zh-CN: 没有一个 Pod 能同时满足所有条件。 }
       - seen: { names: blog draft site }
-        says: { en: 'Without a condition, every pod is listed.', zh-CN: 不提条件，所有 Pod 都会列出来。 }
+        says: { en: 'Without a condition, every pod is listed.', zh-CN: 不设条件，就会列出所有 Pod。 }
       - says: { en: 'It selects: $SEEN(names).', zh-CN: 选中的是：$SEEN(names)。 }
     turn:
       ask: { en: select site alone., zh-CN: 只选中 site。 }
@@ -270,7 +270,7 @@ stops:
             values: [blog, debug]
     says:
       en: The ReplicaSet accepts either value, so it adopts both pods and creates none.
-      zh-CN: ReplicaSet 两个值都接受，于是收养了这两个 Pod，不必新建。
+      zh-CN: ReplicaSet 能匹配两个值，于是收养了这两个 Pod，不必新建。
     goal:
       objects: { kind: pods, selector: 'app in (blog,debug)', where: { 'metadata.ownerReferences[0].name': others }, count: 2 }
     choices:

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Pod 和容器的区别, 同一个 Pod 里的容器如何通信, Init 容器有什么用, 什么是边车容器, Pod 内的容器共享哪些资源, Kubernetes 的最小调度单位, 如何在容器启动前执行初始化任务, 一个 Pod 里为什么要放多个容器]
 answer:
   en: It is one or more programs that always run together on one machine. They share one IP address, and can share files.
-  zh-CN: 它是总在同一台机器上一起运行的一个或几个程序。它们共用一个 IP 地址，还可以共用文件。
+  zh-CN: Pod 是一个或一组程序，总在同一台机器上运行。它们共用一个 IP 地址，还可以共用文件。
 
 cluster: { nodes: 1 }
 files:
@@ -85,7 +85,7 @@ stops:
     goal:
       output: { of: kubectl get pod site, contains: 2/2 }
 
-  - name: { en: Who is localhost?, zh-CN: localhost 是谁 }
+  - name: { en: Who is localhost?, zh-CN: localhost 指的是谁 }
     text:
       en: A pod has an [address](#sandbox-address) on the network, its **IP address**. **localhost** means “my own address”. Let `helper` call it.
       zh-CN: Pod 在网络上有自己的[地址](#sandbox-address)，即 **IP 地址**。**localhost** 的意思是“我自己的地址”。让 `helper` 访问它试试。
@@ -96,11 +96,11 @@ stops:
     poll:
       question:
         en: helper calls localhost, “my own address”. Who answers?
-        zh-CN: helper 访问 localhost（我自己的地址），谁会应答？
+        zh-CN: helper 访问 localhost（我自己的地址），谁会响应？
       options:
         - { en: The container web, zh-CN: 旁边的容器 web }
         - { en: The node below it, zh-CN: 它所在的节点 }
-        - { en: Nobody at all, zh-CN: 谁也不应答 }
+        - { en: Nobody at all, zh-CN: 谁也不响应 }
       right: 0
       whyNot:
         - en: A pod has its own network, so localhost means the pod, and not the node that it runs on.
@@ -116,7 +116,7 @@ stops:
     subject: [podAddress]
     says:
       en: web answered, because the containers of a pod share one address.
-      zh-CN: 应答的是 web，因为同一个 Pod 里的容器共用一个地址。
+      zh-CN: 响应的是 web，因为同一个 Pod 里的容器共用一个地址。
     goal:
       ran: { command: wget, exitCode: 0 }
     choices:

@@ -9,7 +9,7 @@ wordings:
   zh-CN: [Deployment 的升级过程, Deployment 有哪些更新策略, maxSurge 和 maxUnavailable 的含义, 如何不停机发布新版本, 发布失败后如何回退到上一个版本]
 answer:
   en: The old copies are replaced a few at a time, so that some always answer. A broken version stops the update, but only you can roll it back.
-  zh-CN: 每次只换掉少量旧程序，保证始终有程序在应答。有问题的版本会让更新停下来，但要不要回滚，得你自己动手。
+  zh-CN: 每次只换掉少量旧程序，保证始终有程序在响应。有问题的版本会让更新停下来，但要不要回滚，得你自己动手。
 
 files:
   - name: Dockerfile
@@ -102,7 +102,7 @@ stops:
     subject: [services/default/site, visitorWindow]
     says:
       en: Three pods of v1 share the visits.
-      zh-CN: 三个 v1 的 Pod 分担着所有访问。
+      zh-CN: 三个 v1 的 Pod 分担所有请求。
     goal:
       traffic:
         service: site
@@ -182,7 +182,7 @@ stops:
       zh-CN: 逐个替换
     text:
       en: Two settings protect [the visitors](#visitor-window). A **probe** tests a container, and a **readiness probe** must pass before its pod gets visits. A **preStop** pause lets an old pod answer its last ones.
-      zh-CN: 有两项设置在保护[访客](#visitor-window)。**探针**是对容器的检查，**就绪探针**通过了，Pod 才会收到访问。**preStop** 则让旧 Pod 稍等片刻再停，把最后几次访问答完。
+      zh-CN: 有两项设置能让[访客](#visitor-window)不受影响。**探针**用来检查容器，通过了**就绪探针**，Pod 才会收到请求。**preStop** 则让旧 Pod 稍等片刻再停，处理完最后几个请求。
     keywords: [zero downtime, 零停机, 滚动升级, 平滑升级]
     note:
       en: 'An old pod may go only when a new one is ready. For a moment both versions serve traffic, so they must be compatible. The old ReplicaSet stays, scaled to zero, as history.'
@@ -213,7 +213,7 @@ stops:
 
   - name:
       en: A release with a wrong tag
-      zh-CN: 一次写错镜像标签的发布
+      zh-CN: 镜像标签写错了
     text:
       en: Now we mistype the tag. Watch [the new pod](newPods), and compare the two strategies.
       zh-CN: 这次把镜像标签写错了。留意[新 Pod](newPods)，再比较一下两种更新策略。
@@ -295,7 +295,7 @@ stops:
     subject: [deployments.apps/default/site]
     says:
       en: Only the broken pod goes. The others never stopped.
-      zh-CN: 回滚只删掉了出错的 Pod，其余的从未停止。
+      zh-CN: 回滚只删掉了出错的 Pod，其余的一直在运行。
     goal:
       - objects: { kind: pods, count: 3 }
       - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v2' } }
@@ -315,13 +315,13 @@ stops:
     deeper: true
     text:
       en: Extra pods cost room, and missing ones cost capacity. Allow more of either, and the update takes fewer rounds. Here [five pods](pods/default/site-*) are replaced, and each needs five seconds to start.
-      zh-CN: 多出的 Pod 要占资源，缺少的 Pod 会降低处理能力。两者放得越宽，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/site-*)，每个启动需要五秒。
+      zh-CN: Pod 多了要占资源，少了会降低处理能力。这两项放得越宽，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/site-*)，每个启动需要五秒。
     note:
       en: Extra pods cost room, and missing ones cost capacity. Allowing more of either saves rounds.
-      zh-CN: 多出的 Pod 要占资源，缺少的 Pod 会降低处理能力。两者放得越宽，轮数就越少。
+      zh-CN: Pod 多了要占资源，少了会降低处理能力。这两项放得越宽，轮数就越少。
     knobs:
-      - { name: surge, label: { en: Pods that may be extra, zh-CN: 最多多出几个 Pod }, min: 0, max: 5, start: 1 }
-      - { name: missing, label: { en: Pods that may be missing, zh-CN: 最多缺少几个 Pod }, min: 0, max: 5, start: 0 }
+      - { name: surge, label: { en: Pods that may be extra, zh-CN: 最多可多几个 Pod }, min: 0, max: 5, start: 1 }
+      - { name: missing, label: { en: Pods that may be missing, zh-CN: 最多可缺几个 Pod }, min: 0, max: 5, start: 0 }
     do:
       - run: docker build -t student/site:v3 .
         append: { index.html: <p>NEW ★★</p> }
@@ -352,14 +352,14 @@ stops:
       refusal: { printed: may not be 0 }
     results:
       - seen: { refusal: may not be 0 }
-        says: { en: 'The API server refuses two zeros: no pod could ever be replaced.', zh-CN: API 服务器不接受两个都是 0：那样一个 Pod 也换不了。 }
+        says: { en: 'The API server refuses two zeros: no pod could ever be replaced.', zh-CN: API 服务器不允许两项都是 0：那样一个 Pod 也换不了。 }
       - seen: { least: 0 }
         says: { en: 'It took $SEEN(took) s, and for a while no pod was ready.', zh-CN: 用了 $SEEN(took) 秒，其间一度没有任何就绪的 Pod。 }
       - says:
           en: It took $SEEN(took) s, with at least $SEEN(least) ready and at most $SEEN(most) pods.
-          zh-CN: 用了 $SEEN(took) 秒，就绪的最少有 $SEEN(least) 个，总数最多 $SEEN(most) 个。
+          zh-CN: 用了 $SEEN(took) 秒，Pod 最少时有 $SEEN(least) 个就绪，最多时共 $SEEN(most) 个。
     turn:
-      ask: { en: 'finish within 16 s, with at least four ready and at most seven pods.', zh-CN: 在 16 秒内完成，就绪的不少于四个，总数不超过七个。 }
+      ask: { en: 'finish within 16 s, with at least four ready and at most seven pods.', zh-CN: 在 16 秒内完成，至少四个 Pod 就绪，总数不超过七个。 }
       seen: { took: { max: 16 }, least: { min: 4 }, most: { max: 7 } }
       parts:
         took: { en: 'within 16 s', zh-CN: '16 秒以内' }

@@ -15,7 +15,7 @@ wordings:
     - 调度算法有哪些
 answer:
   en: It rules out the machines that cannot run the program, gives the others points, and takes the best. It counts what pods have requested, not what they use.
-  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。它依据的是各个 Pod 请求的资源，而不是实际用量。
+  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。调度器看的是各个 Pod 请求的资源，而不是实际用量。
 
 files:
   - name: site.yaml
@@ -72,7 +72,7 @@ files:
 
 thumbnail: 2
 stops:
-  - name: { en: Room for your site, zh-CN: 给网站留位置 }
+  - name: { en: Room for your site, zh-CN: 给网站预留资源 }
     text:
       en: On a busy day, your site needs CPUs of its own. A **resource request** reserves CPU and memory for a pod. [Your site](#decision-pod) requests 3 CPUs, and [each node](nodes//*) has 4.
       zh-CN: 生意忙的时候，网站需要有专属的 CPU。**资源请求**就是为 Pod 预留的 CPU 和内存。[你的网站](#decision-pod)请求 3 个 CPU，[每个节点](nodes//*)各有 4 个。
@@ -109,7 +109,7 @@ stops:
   - name: { en: 'First, filter', zh-CN: 第一步：过滤 }
     text:
       en: Other pods want room too. [The pod medium](#decision-pod) requests 2 CPUs. First the scheduler rules out the nodes that cannot run it, which is called **filtering**.
-      zh-CN: 别的 Pod 也要位置。[medium](#decision-pod) 请求 2 个 CPU。调度器先排除不能运行它的节点，这一步叫**过滤**。
+      zh-CN: 别的 Pod 也要资源。[medium](#decision-pod) 请求 2 个 CPU。调度器先排除不能运行它的节点，这一步叫**过滤**。
     aside:
       en: Other filters check a node’s labels, ports and disks, and its taints, which are marks that keep pods away. Before Kubernetes 1.23, filters could be configured as “predicates”, and scores as “priorities”.
       zh-CN: 节点的标签、端口、磁盘和污点（让 Pod 避开该节点的标记）也都在这一步检查。过滤旧称“预选”，打分旧称“优选”，这两个名字来自 Kubernetes 1.23 移除的一种配置方式。
@@ -136,7 +136,7 @@ stops:
     subject: [nodes//node-3]
     says:
       en: 'Requests count, not use: node-3 is filtered out, and medium goes to node-2.'
-      zh-CN: 调度看的是请求而不是用量：node-3 被过滤掉，medium 去了 node-2。
+      zh-CN: 调度看的是请求值，不是用量：node-3 被过滤掉，medium 去了 node-2。
     goal:
       - objects: { kind: pod, name: site, where: { spec.nodeName: node-3 } }
       - objects: { kind: pod, name: medium, where: { spec.nodeName: node-2 } }
@@ -236,7 +236,7 @@ stops:
         - en: A pod always runs on a single node, so it cannot combine the free CPUs of several.
           zh-CN: 一个 Pod 只能在一个节点上运行，不能把几个节点空闲的 CPU 凑起来用。
         - en: The scheduler never lowers a request. The pod waits until one node has room for all of it.
-          zh-CN: 调度器不会调低请求。Pod 要等到有一个节点放得下全部请求。
+          zh-CN: 调度器不会调低请求值。没有节点放得下，Pod 就得一直等。
     do:
       - apply: huge.yaml
     view: { name: scheduling, select: pods/default/huge }
@@ -263,7 +263,7 @@ stops:
     deeper: true
     text:
       en: A waiting pod is tried again after any change that could help. We add [a node with 8 CPUs](nodes//node-4). Watch [huge](#decision-pod), and the pods that already run.
-      zh-CN: 只要集群出现可能有帮助的变化，调度器就会重试等待中的 Pod。我们加入[一个 8 CPU 的节点](nodes//node-4)。留意 [huge](#decision-pod)，也看看已经在运行的 Pod。
+      zh-CN: 只要集群的变化可能带来空位，调度器就会重试等待中的 Pod。我们加入[一个 8 CPU 的节点](nodes//node-4)。留意 [huge](#decision-pod)，也看看已经在运行的 Pod。
     note:
       en: A node with 8 CPUs joins. The scheduler tries again by itself, and huge starts on node-4. The other pods stay where they are, because the scheduler never moves a running pod.
       zh-CN: 一个有 8 个 CPU 的节点加入。调度器自动重试，huge 在 node-4 上启动。其他 Pod 留在原处，因为调度器从不移动正在运行的 Pod。

@@ -9,7 +9,7 @@ wordings:
   zh-CN: [Kubernetes 的自愈机制, 节点宕机后 Pod 会怎样, 删除的 Pod 为什么又出现了, 节点为什么变成 NotReady, 节点故障后多久驱逐 Pod, 节点宕机后 Pod 为什么很久才漂移]
 answer:
   en: Kubernetes notices the loss and makes up for it. A crashed container or a deleted pod takes seconds, and a dead node about six minutes.
-  zh-CN: Kubernetes 会发现损失并补上。容器崩溃或 Pod 被删，几秒就能恢复；节点宕机，则要六分钟左右。
+  zh-CN: Kubernetes 会发现故障并修复。容器崩溃或 Pod 被删，几秒就能恢复；节点宕机，则要六分钟左右。
 
 files:
   - name: site.yaml
@@ -91,7 +91,7 @@ stops:
       right: 0
       whyNot:
         - en: Only the container has died. Its pod still exists, so no new pod is needed.
-          zh-CN: 死掉的只是容器，Pod 还在，所以不需要新的 Pod。
+          zh-CN: 崩溃的只是容器，Pod 还在，所以不需要新的 Pod。
         - en: The kubelet watches the containers on its node, and does not need a command from us to restart one.
           zh-CN: kubelet 一直盯着本节点的容器，不用我们下命令就会重启它。
     do:
@@ -183,7 +183,7 @@ stops:
       zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。
     note:
       en: By default Kubernetes waits five minutes for an unreachable node, and the other two replicas carry the load. Then the pod is evicted and replaced on a healthy node. The old one stays Terminating, because only its kubelet can confirm that it has stopped.
-      zh-CN: 默认情况下，Kubernetes 会等失联的节点五分钟，这期间由另外两个副本承担负载。之后它被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。
+      zh-CN: 默认情况下，Kubernetes 会等失联的节点五分钟，这期间由另外两个副本承担负载。之后旧 Pod 被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。
     label: { en: It stays off, zh-CN: 一直断电 }
     keywords: [tolerationSeconds, node.kubernetes.io/unreachable]
     play: [ wait_toleration, evictAndReplace ]
@@ -225,11 +225,11 @@ stops:
         zh-CN: 给 node-2 重新通电后，哪个 Pod 会在上面运行？
       options:
         - en: One that moves back
-          zh-CN: 搬回去的一个
+          zh-CN: 有一个会搬回去
         - en: None
           zh-CN: 一个也没有
         - en: The old one, as a fourth replica
-          zh-CN: 旧的那个，成为第四个副本
+          zh-CN: 旧 Pod，成为第四个副本
       right: 1
       whyNot:
         - en: Kubernetes never moves a running pod, even when another node is empty.
@@ -294,7 +294,7 @@ stops:
           en: The loss was noticed after $SEEN(noticed) s, and three pods ran again after $SEEN(whole) s.
           zh-CN: $SEEN(noticed) 秒后发现节点失联，$SEEN(whole) 秒后恢复到三个 Pod。
     turn:
-      ask: { en: 'find the longest toleration with which three pods run again within two minutes.', zh-CN: 要在两分钟内恢复到三个 Pod，找出最长的容忍时长。 }
+      ask: { en: 'find the longest toleration with which three pods run again within two minutes.', zh-CN: 要在两分钟内恢复到三个 Pod，容忍时长最多能设多久？ }
       seen: { whole: { min: 95, max: 120 } }
       parts:
         whole: { en: '3 pods just within 120 s, now $SEEN(whole) s', zh-CN: '恰好在 120 秒内恢复，现在用了 $SEEN(whole) 秒' }
@@ -313,7 +313,7 @@ quiz:
     zh-CN: 你用 `kubectl run` 启动了一个单独的 Pod，没有 Deployment。它能从哪种故障中恢复？
   options:
     - text: { en: Its node is destroyed, zh-CN: 所在节点彻底损坏 }
-      because: { en: 'A pod never moves, and no ReplicaSet would create another.', zh-CN: Pod 不会迁移，也没有 ReplicaSet 来新建一个。 }
+      because: { en: 'A pod never moves, and no ReplicaSet would create another.', zh-CN: Pod 不会迁移，也没有 ReplicaSet 来重建。 }
     - text: { en: It is deleted by mistake, zh-CN: Pod 被误删 }
       because: { en: Nothing records that it should exist., zh-CN: 没有任何记录说它应该存在。 }
     - text: { en: Its container crashes, zh-CN: 容器崩溃 }

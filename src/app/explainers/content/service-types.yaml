@@ -88,7 +88,7 @@ stops:
   - name: { en: ClusterIP, zh-CN: ClusterIP }
     text:
       en: Your site needs an address that visitors can rely on. Here [its Service](services/default/site) has the default type, ClusterIP. Who can reach it?
-      zh-CN: 你的网站需要一个让访客靠得住的地址。这里，[它的 Service](services/default/site) 用的是默认类型 ClusterIP。谁能访问到它？
+      zh-CN: 你的网站需要一个可靠的访问地址。这里，[它的 Service](services/default/site) 用的是默认类型 ClusterIP。谁能访问到它？
     keywords: [ClusterIP, internal, 集群内部]
     label: { en: from outside, zh-CN: 从集群外访问 }
     do:
@@ -99,7 +99,7 @@ stops:
     play: all
     says:
       en: No route leads from outside to a cluster IP.
-      zh-CN: 集群外没有通往集群 IP 的路。
+      zh-CN: 从集群外访问不到集群 IP。
     goal:
       - visited: { url: '10\.96\.0\.80' }
       - not: &shown { visited: { url: '.', page: { matches: '\S' } } }
@@ -113,7 +113,7 @@ stops:
         play: [request_status]
         says:
           en: Inside the cluster, the cluster IP leads to one of your pods.
-          zh-CN: 在集群内部，集群 IP 能把请求带到你的某个 Pod。
+          zh-CN: 在集群内部，发往集群 IP 的请求能到达你的 Pod。
         goal: &answered
           ran: { command: wget, exitCode: 0 }
 
@@ -128,8 +128,8 @@ stops:
     poll:
       question: { en: 'We switch to NodePort. What will node-1 do with a visit?', zh-CN: 把类型改成 NodePort 之后，如果有人访问 node-1，它会怎么做？ }
       options:
-        - { en: It passes it on, zh-CN: 把访问转发出去 }
-        - { en: It refuses it, zh-CN: 拒绝这次访问 }
+        - { en: It passes it on, zh-CN: 把请求转发出去 }
+        - { en: It refuses it, zh-CN: 拒绝这个请求 }
         - { en: It says to call node-2, zh-CN: 让访客改去 node-2 }
       right: 0
       whyNot:
@@ -178,14 +178,14 @@ stops:
     play: [balancer, service_balancer, connect]
     says:
       en: The load balancer passes each visit to a healthy node.
-      zh-CN: 负载均衡器把每次访问交给一个正常的节点。
+      zh-CN: 负载均衡器把每个请求转给正常的节点。
     goal: *shown
     results:
       - goal: { visited: { url: '10\.96\.0\.80' } }
         says: { en: The cluster IP still works only inside the cluster., zh-CN: 集群 IP 仍然只能在集群内部使用。 }
       - goal: *shown
-        says: { en: 'The visit to $KNOB(address) reaches a pod on node-2.', zh-CN: 发往 $KNOB(address) 的访问到达了 node-2 上的 Pod。 }
-      - says: { en: 'Both pods run, but nothing answers at the address of node-1.', zh-CN: 两个 Pod 都在运行，node-1 的地址却没有应答。 }
+        says: { en: 'The visit to $KNOB(address) reaches a pod on node-2.', zh-CN: 发往 $KNOB(address) 的请求到达了 node-2 上的 Pod。 }
+      - says: { en: 'Both pods run, but nothing answers at the address of node-1.', zh-CN: 两个 Pod 都在运行，node-1 的地址却没有响应。 }
 
   - name: { en: Headless, zh-CN: 无头 Service }
     deeper: true
@@ -237,8 +237,8 @@ stops:
 table:
   - [Service, { en: Clients connect to, zh-CN: 客户端连接到 }, { en: From outside, zh-CN: 外部可访问 }]
   - [ClusterIP, { en: The cluster IP, zh-CN: 集群 IP }, &no { en: 'No', zh-CN: 否 }]
-  - [NodePort, { en: Also any node, zh-CN: 还可以是任一节点 }, &yes { en: 'Yes', zh-CN: 是 }]
-  - [LoadBalancer, { en: Also a load balancer, zh-CN: 还可以是负载均衡器 }, *yes]
+  - [NodePort, { en: Also any node, zh-CN: 同上，或任一节点 }, &yes { en: 'Yes', zh-CN: 是 }]
+  - [LoadBalancer, { en: Also a load balancer, zh-CN: 同上，或负载均衡器 }, *yes]
   - [ExternalName, { en: Another host, zh-CN: 另一台主机 }, *no]
   - [{ en: Headless, zh-CN: 无头 }, { en: A pod’s own IP, zh-CN: Pod 自己的 IP }, *no]
 

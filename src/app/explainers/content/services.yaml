@@ -71,7 +71,7 @@ stops:
       zh-CN: Service 和它的 Pod
     text:
       en: 'Each of [your pods](pods/default/site-*) has its own address, and a replacement gets a new one. Visitors need [one that stays](services/default/site): a **Service**. The pods that its selector finds are its **endpoints**.'
-      zh-CN: '[你的每个 Pod](pods/default/site-*) 都有自己的地址，换一个 Pod，地址就变了。访客需要[一个不变的地址](services/default/site)，这就是 **Service**。它的选择算符找到的 Pod，叫它的**端点**。'
+      zh-CN: '[每个 Pod](pods/default/site-*) 都有自己的地址，Pod 一换，地址就变了。访客需要[一个不变的地址](services/default/site)，这就是 **Service**。它用选择算符选中的 Pod 叫作**端点**。'
     keywords: [selector]
     knobs:
       - name: selector
@@ -96,7 +96,7 @@ stops:
     subject: [services/default/site]
     says:
       en: The Service finds three pods by their label, and sends the visitors to them.
-      zh-CN: Service 按标签找到三个 Pod，把访客转给它们。
+      zh-CN: Service 按标签找到三个 Pod，把请求转给它们。
     goal:
       - objects: { kind: pods, count: 4, where: { 'status.conditions[type=Ready].status': 'True' } }
       - objects: { kind: pods, count: 3, where: { metadata.labels.app: site } }
@@ -104,9 +104,9 @@ stops:
       endpoints: { output: 'kubectl get endpoints site -o jsonpath={.subsets[0].addresses[0].targetRef.name}', match: '^[a-z]+' }
     results:
       - seen: { endpoints: site }
-        says: { en: Visitors reach your three pods. client has another label., zh-CN: 访客到达了你的三个 Pod。client 的标签不同，没有被选中。 }
+        says: { en: Visitors reach your three pods. client has another label., zh-CN: 请求转给了你的三个 Pod。client 的标签不同，没有被选中。 }
       - seen: { endpoints: client }
-        says: { en: 'Visitors are sent to client, which runs no site. Only the label counts.', zh-CN: 访客被转给了根本没有网站的 client：Service 只看标签。 }
+        says: { en: 'Visitors are sent to client, which runs no site. Only the label counts.', zh-CN: 请求转给了 client，可它根本没有网站：Service 只看标签。 }
       - says: { en: 'With a typo in its selector, the Service is accepted, but has no endpoints.', zh-CN: 选择算符拼错了，Service 照样能创建，却一个端点也没有。 }
 
   - name:
@@ -114,7 +114,7 @@ stops:
       zh-CN: 解析名字
     text:
       en: Another pod, [client](pods/default/client), knows only the Service’s name. It asks **DNS**, [the cluster’s phone book](#cluster-dns), for its address, the **cluster IP**.
-      zh-CN: 另一个 Pod [client](pods/default/client) 只知道 Service 的名字。它向 **DNS**，也就是[集群的电话簿](#cluster-dns)，查询对应的地址，即**集群 IP**。
+      zh-CN: 另一个 Pod [client](pods/default/client) 只知道 Service 的名字。**DNS** 好比[集群的电话簿](#cluster-dns)，能按名字查到地址，即**集群 IP**。
     keywords: [cluster IP]
     note:
       en: 'The answer is the cluster IP on the Service’s card. It is virtual: no pod has it, and no process listens there. DNS does not choose a pod.'
@@ -137,10 +137,10 @@ stops:
       zh-CN: 跟踪一个请求
     text:
       en: Send a request from [client](pods/default/client). It calls the Service’s **port**, and is passed on to the **targetPort** of a pod. Your site listens on 5678.
-      zh-CN: 从 [client](pods/default/client) 发一个请求。它访问的是 Service 的 **port**，再被转到某个 Pod 的 **targetPort**。你的网站监听 5678 端口。
+      zh-CN: 从 [client](pods/default/client) 发一个请求。请求先到 Service 的 **port**，再转到某个 Pod 的 **targetPort**。你的网站监听 5678 端口。
     aside:
       en: Without a targetPort, both numbers are the same. A Service is not a program. Still on the client’s node, a rule picks one pod at random, and rewrites the packet’s destination to that pod’s IP address (DNAT). The reply is translated back, so the client never learns which pod answered.
-      zh-CN: 不写 targetPort 时，两个端口号相同。Service 并不是一个程序：数据包还没离开客户端所在的节点，一条规则就随机选中一个 Pod，把目的地址改成它的 IP（DNAT）。响应的地址会被改回去，所以客户端看不出是哪个 Pod 在应答。
+      zh-CN: 不写 targetPort 时，两个端口号相同。Service 并不是一个程序：数据包还没离开客户端所在的节点，一条规则就随机选中一个 Pod，把目的地址改成它的 IP（DNAT）。响应的地址会被改回去，所以客户端看不出是哪个 Pod 在响应。
     keywords: [port, targetPort, Connection refused, 端口]
     knobs:
       - { name: called, label: { en: client calls, zh-CN: client 访问 }, options: [80, 8080], start: 8080 }
@@ -148,7 +148,7 @@ stops:
       - { name: target, label: targetPort, options: [80, 5678, 8080], start: 5678 }
     note:
       en: client calls the Service’s name and its port, 8080. The request is passed on to one of the three pods, at the targetPort, 5678, where the site listens. client needs no pod’s address, and never learns which pod answered.
-      zh-CN: client 访问的是 Service 的名字和它的 port，即 8080。请求被转给三个 Pod 中的一个，落在 targetPort，即网站监听的 5678 端口。client 不需要任何 Pod 的地址，也看不出是哪个 Pod 在应答。
+      zh-CN: client 访问的是 Service 的名字和 port，即 8080。请求会转给三个 Pod 之一的 targetPort，即网站监听的 5678 端口。client 不需要知道 Pod 的地址，也看不出是哪个 Pod 在响应。
     do:
       - visitors: { service: site, rate: 0 }
       - apply: service.yaml
@@ -162,7 +162,7 @@ stops:
     subject: [request]
     says:
       en: The request goes to the Service’s address, and one of its pods answers.
-      zh-CN: 请求发往 Service 的地址，由其中一个 Pod 应答。
+      zh-CN: 请求发往 Service 的地址，由其中一个 Pod 响应。
     goal:
       ran: { command: wget, exitCode: 0 }
     measures:
@@ -170,15 +170,15 @@ stops:
       port: { output: 'kubectl get service site -o jsonpath={.spec.ports[0].port}' }
     results:
       - seen: { answer: 200 OK }
-        says: { en: 'The client calls port $KNOB(called), and a pod answers on port $KNOB(target).', zh-CN: 客户端访问 $KNOB(called) 端口，Pod 在 $KNOB(target) 端口上作出了应答。 }
+        says: { en: 'The client calls port $KNOB(called), and a pod answers on port $KNOB(target).', zh-CN: 客户端访问 $KNOB(called) 端口，Pod 在 $KNOB(target) 端口上作出了响应。 }
       - seen: { port: $KNOB(called) }
         says: { en: 'The request reaches a pod, but nothing listens on $KNOB(target) there.', zh-CN: 请求到了 Pod，但那里的 $KNOB(target) 端口没有程序监听。 }
       - says: { en: 'The Service has no port $KNOB(called), so the request reaches no pod.', zh-CN: Service 没有 $KNOB(called) 端口，请求到不了任何 Pod。 }
     turn:
-      ask: { en: 'call port 80, and get an answer.', zh-CN: 改为访问 80 端口，并得到应答。 }
+      ask: { en: 'call port 80, and get an answer.', zh-CN: 改为访问 80 端口，并得到响应。 }
       seen: { answer: 200 OK, port: 80 }
       parts:
-        answer: { en: 'an answer', zh-CN: '得到应答' }
+        answer: { en: 'an answer', zh-CN: '得到响应' }
         port: { en: 'on port 80, now $SEEN(port)', zh-CN: '使用 80 端口，现在是 $SEEN(port)' }
       solution: { called: 80, port: 80 }
 
@@ -222,7 +222,7 @@ stops:
     cause: none
     says:
       en: The new pod has the same label, so it becomes an endpoint. No visit failed.
-      zh-CN: 新 Pod 带着同样的标签，自动成了端点。访问一次也没有失败。
+      zh-CN: 新 Pod 的标签相同，自动成了端点。访问一次也没有失败。
     goal:
       - objects: { kind: pods, count: 4, where: { 'status.conditions[type=Ready].status': 'True' } }
       - output: { of: ssh node-1 "iptables-save | grep -c 'default/site.*-j KUBE-SEP'", equals: 3 }

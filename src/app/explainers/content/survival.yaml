@@ -95,10 +95,10 @@ stops:
   - name: { en: A busy day, zh-CN: 忙碌的一天 }
     text:
       en: Your grand opening is near. Suppose that each of [its two pods](pods/default/site-*) can serve 100 visits a second.
-      zh-CN: 正式开业的日子快到了。假设它的[两个 Pod](pods/default/site-*) 每秒各能接待 100 次访问。
+      zh-CN: 正式开业的日子快到了。假设网站的[两个 Pod](pods/default/site-*) 每秒各能处理 100 次访问。
     note:
       en: Two pods on two nodes can serve 200 visits a second, and 150 come. Everything is green, and every visit is answered. That says nothing about what happens when a node goes away.
-      zh-CN: 两个节点上的两个 Pod 每秒能接待 200 次访问，实际来了 150 次。状态全绿，每次访问都有响应，但这并不能说明节点出事时会怎样。
+      zh-CN: 两个节点上的两个 Pod 每秒能处理 200 次访问，实际来了 150 次。状态全绿，每次访问都有响应，但这并不能说明节点出事时会怎样。
     do:
       - visitors: { service: site, rate: 150 }
     play: [visitorsSet]
@@ -120,7 +120,7 @@ stops:
       zh-CN: 在你自己的集群里，对象视图中的**扛得住吗？**可以替你模拟这种故障和其他故障。
     note:
       en: Until the node is noticed, every second visit goes to the dead pod. Then all 150 go to the one pod that is left, which can serve 100. So a third of them fail, for the five minutes that Kubernetes waits before it evicts the lost pod.
-      zh-CN: 发现节点故障之前，一半的访问都发给了已经停掉的 Pod。发现之后，150 次访问全压在剩下的那个 Pod 上，而它只能接待 100 次。于是在 Kubernetes 驱逐失联 Pod 之前的五分钟里，三分之一的访问都会失败。
+      zh-CN: 发现节点故障之前，一半的请求都发给了已经停掉的 Pod。发现之后，150 次访问全压在剩下的那个 Pod 上，而它只能处理 100 次。于是在 Kubernetes 驱逐失联 Pod 之前的五分钟里，三分之一的访问都会失败。
     poll:
       question:
         en: node-2 fails. Two minutes later, how many visits are served?
@@ -132,9 +132,9 @@ stops:
       right: 2
       whyNot:
         - en: All of them go to the pod that is left, but it can serve only 100 a second.
-          zh-CN: 访问全都发给了剩下的那个 Pod，可它每秒只能接待 100 次。
+          zh-CN: 请求全都发给了剩下的那个 Pod，可它每秒只能处理 100 次。
         - en: That holds only until Kubernetes notices. Then no more visits go to the dead pod.
-          zh-CN: Kubernetes 发现故障之前才是这样。之后就不会再有访问发给停掉的 Pod 了。
+          zh-CN: Kubernetes 发现故障之前才是这样。之后就不会再有请求发给停掉的 Pod 了。
     do:
       - &powerOff { fault: { type: nodeStop, node: node-2 } }
     until: wait_toleration
@@ -178,7 +178,7 @@ stops:
       zh-CN: 再拔一次电源，留意[访客](#visitor-window)。
     note:
       en: No number of replicas prevents the first failures, because the dead pods stay on the Service’s list until the node is noticed. After that, the two pods on node-1 can serve 200 visits a second, and nobody is turned away.
-      zh-CN: 副本再多，也避免不了最初的失败，因为节点故障被发现之前，停掉的 Pod 一直留在 Service 的名单上。此后，node-1 上的两个 Pod 每秒能接待 200 次访问，不会再有访客被拒之门外。
+      zh-CN: 副本再多，也避免不了最初的失败，因为节点故障被发现之前，停掉的 Pod 一直留在 Service 的名单上。此后，node-1 上的两个 Pod 每秒能处理 200 次访问，不会再有访客被拒之门外。
     do:
       - *powerOff
     until: wait_toleration
@@ -188,14 +188,14 @@ stops:
     subject: [visitorWindow]
     says:
       en: Visits fail only until Kubernetes notices. Then two pods serve everyone.
-      zh-CN: 只在 Kubernetes 发现之前有访问失败，之后两个 Pod 就接待了所有访客。
+      zh-CN: Kubernetes 发现故障前有访问失败，之后两个 Pod 就接待了所有访客。
     goal: *lossless
 
   - name: { en: A disk stays stuck, zh-CN: 磁盘卡住了 }
     deeper: true
     text:
       en: Spare pods do not help a part with a disk. We start [uploads](deployments.apps/default/uploads) on node-2, and pull the plug. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time. Kubernetes cannot tell a dead node from one that is cut off and still writing.
-      zh-CN: 带磁盘的部分，多留几个 Pod 也没用。我们在 node-2 上启动 [uploads](deployments.apps/default/uploads)，再拔掉电源。[它的 PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
+      zh-CN: 要用磁盘的模块，多几个 Pod 也没用。我们在 node-2 上启动 [uploads](deployments.apps/default/uploads)，再拔掉电源。[它的 PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
     aside:
       en: The new pod’s events call this a Multi-Attach error.
       zh-CN: 在新 Pod 的事件里，这叫 Multi-Attach error。
@@ -230,7 +230,7 @@ stops:
     label: { en: If it returns, zh-CN: 如果能恢复 }
     note:
       en: The claim has kept the data, but the uploads were out of reach until somebody repaired the node. To survive that without a person, use a replicated or managed database.
-      zh-CN: PVC 保住了数据，但在有人修好节点之前，上传的文件一直无法访问。想在无人干预时也扛得住，就得用带复制的数据库或托管数据库。
+      zh-CN: PVC 保住了数据，但在有人修好节点之前，上传的文件一直无法访问。想在无人干预时也扛得住，就得用多副本数据库或托管数据库。
     do:
       - *powerOn
     play: [nodeStart, attach, run]
@@ -238,7 +238,7 @@ stops:
     view: *plain
     says:
       en: The node has given up the disk, and uploads runs again on its claim.
-      zh-CN: 节点交出了磁盘，uploads 挂载原来的 PVC 重新运行。
+      zh-CN: 节点释放了磁盘，uploads 挂载原来的 PVC 重新运行。
     goal:
       - objects: { kind: pods, selector: app=uploads, count: 1, where: { 'status.conditions[type=Ready].status': 'True' } }
       - objects: { kind: pvc, name: data, where: { status.phase: Bound } }
@@ -265,7 +265,7 @@ quiz:
       right: true
       because: { en: 'Replicas keep the site answering, but only storage outside the pods keeps data.', zh-CN: 多副本保住的是服务，数据只有存在 Pod 之外才保得住。 }
     - text: { en: The other replicas keep copies, zh-CN: 其他副本上还有备份 }
-      because: { en: 'Replicas share a template, not their files.', zh-CN: 副本之间相同的是模板，文件并不共享。 }
+      because: { en: 'Replicas share a template, not their files.', zh-CN: 副本只是模板相同，文件并不共享。 }
     - text: { en: They move to the new pods, zh-CN: 被迁移到新的 Pod }
       because: { en: A new container starts with only the files of its image., zh-CN: 新容器里只有镜像自带的文件。 }
 lesson: opening-night

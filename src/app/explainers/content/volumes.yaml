@@ -228,10 +228,10 @@ stops:
   - name: { en: A disk is made, zh-CN: 制备磁盘 }
     text:
       en: A new pod names the claim, and Ann writes again.
-      zh-CN: 换一个使用这个 PVC 的新 Pod，再请 Ann 重写一次评价。
+      zh-CN: 换一个使用该 PVC 的新 Pod，再请 Ann 重写一次评价。
     aside:
       en: The StorageClass’s plugin, a **CSI driver**, creates the disk. The cluster records it as a **PersistentVolume** (PV). This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
-      zh-CN: 磁盘由 StorageClass 指定的存储插件，即 **CSI 驱动**创建，集群把它记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，它在被申领之前是 `Available`。
+      zh-CN: '**CSI 驱动**是 StorageClass 指定的存储插件，由它创建磁盘，集群把磁盘记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，被申领之前状态是 `Available`。'
     keywords: [CSI, dynamic provisioning, static provisioning, Bound, Available, 动态供应]
     do:
       - { apply: site.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
@@ -275,7 +275,7 @@ stops:
     play: [detach, attach, start]
     says:
       en: The disk follows, and visitors read Ann’s review again.
-      zh-CN: 磁盘跟了过去，访客又读到了 Ann 的评价。
+      zh-CN: 磁盘跟了过去，访客又看到了 Ann 的评价。
     goal:
       - objects: { kind: pods, every: true, where: { spec.nodeName: node-2 } }
       - *reviewed
@@ -375,7 +375,7 @@ stops:
     deeper: true
     text:
       en: Volumes differ in the losses that they survive. [A Deployment](deployments.apps/default/diary) starts a program on node-1 that keeps a diary, and then something is destroyed. We mark a dead node as out of service, which frees its cloud disks without further waiting.
-      zh-CN: 不同的卷，经得起的损失也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动一个写日记的程序，随后我们毁掉一样东西。节点断电后，我们把它标记为停用，让它的云盘不必再等就能解除挂接。
+      zh-CN: 不同的卷，扛得住的故障也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动写日记的程序，随后我们毁掉一样东西。节点断电后，我们把它标记为停止服务，好让云盘立即解除挂接。
     knobs:
       - name: volume
         label: { en: The diary is in, zh-CN: 日记存放在 }
@@ -424,7 +424,7 @@ stops:
         says: { en: 'The program starts again on $SEEN(node), but without the old diary.', zh-CN: 程序在 $SEEN(node) 上重新启动，但原来的日记不在了。 }
       - says: { en: 'The program starts again on $SEEN(node), and finds the old diary.', zh-CN: 程序在 $SEEN(node) 上重新启动，原来的日记还在。 }
     turn:
-      ask: { en: 'lose the node, but keep the diary.', zh-CN: 失去节点，但保住日记。 }
+      ask: { en: 'lose the node, but keep the diary.', zh-CN: 毁掉节点，但保住日记。 }
       seen: { earlier: here, node: node-2 }
       parts:
         earlier: { en: 'the diary is kept', zh-CN: '保住日记' }

@@ -53,7 +53,7 @@ stops:
   - name: { en: Docker on one machine, zh-CN: 一台机器上的 Docker }
     text:
       en: '[Your site](#cluster-container:name=site) runs in a **container**: a program packed with its files. **Docker** runs it, beside [a blog](#cluster-container:name=blog). What if both crash in the night?'
-      zh-CN: '[你的网站](#cluster-container:name=site)运行在一个**容器**里，容器就是和所需文件打包在一起的程序。**Docker** 运行着它，旁边还有[一个博客](#cluster-container:name=blog)。要是它们半夜都崩溃了呢？'
+      zh-CN: '[你的网站](#cluster-container:name=site)运行在**容器**里，容器就是连同所需文件一起打包的程序。这台机器用 **Docker** 运行网站和[一个博客](#cluster-container:name=blog)。要是它们半夜都崩溃了呢？'
     aside:
       en: Only the site was started with `--restart always`. The number 137 is the exit code of a program that was killed.
       zh-CN: 只有网站在启动时加了 `--restart always`。137 是程序被强行杀死时的退出码。
@@ -83,17 +83,17 @@ stops:
     subject: [nodes//node-1]
     says:
       en: Visitors get no answer. Nobody tells node-2 about the site, so it stays empty.
-      zh-CN: 访客得不到应答。没有谁通知 node-2，它一直空着。
+      zh-CN: 网站打不开了。没人通知 node-2，它一直闲着。
     goal:
       - not: { output: { of: ssh node-2 pgrep http-echo, matches: '\d' } }
 
-  - name: { en: Tell the cluster instead, zh-CN: 改为告诉集群 }
+  - name: { en: Tell the cluster instead, zh-CN: 交给集群来管 }
     text:
       en: We start again, with Kubernetes. It joins the nodes into a **cluster**, [managed](#cluster-control-plane) by its **control plane**. We hand it [an order](deployments.apps/default/site) to keep your site running, a **Deployment**. The container now comes in [a wrapper](newPods), a **pod**.
-      zh-CN: 我们用 Kubernetes 从头再来。它把节点连成一个**集群**，由**控制平面**[统一管理](#cluster-control-plane)。我们交给它一个“让网站一直运行”的[要求](deployments.apps/default/site)，也就是 **Deployment**。容器这回套着[一层外壳](newPods)，叫 **Pod**。
+      zh-CN: 我们用 Kubernetes 从头再来。它把节点连成一个**集群**，由**控制平面**[统一管理](#cluster-control-plane)。我们提交一个“让网站一直运行”的[要求](deployments.apps/default/site)，也就是 **Deployment**。这次容器多了[一层外壳](newPods)，叫 **Pod**。
     aside:
       en: The command **kubectl** sends the order. Visitors come in through a **Service**, and the pods to which it leads are its **endpoints**.
-      zh-CN: 这个要求是用 **kubectl** 命令提交的。访客从 **Service** 进来，它通向的那些 Pod 叫它的**端点**。
+      zh-CN: 这个要求是用 **kubectl** 命令提交的。访客从 **Service** 进来，它指向的那些 Pod 叫作**端点**。
     do:
       - keepReloading: false
       - fault: { type: nodeStart, node: node-1 }
@@ -109,7 +109,7 @@ stops:
     subject: [deployments.apps/default/site]
     says:
       en: The site runs on node-1 again. This time, the control plane knows that it should.
-      zh-CN: 网站又在 node-1 上运行了。这一次，控制平面知道它应该运行。
+      zh-CN: 网站又在 node-1 上运行了。这次，控制平面知道网站不能停。
     goal:
       objects: { kind: pods, count: 1, where: { spec.nodeName: node-1, 'status.conditions[type=Ready].status': 'True' } }
 
@@ -127,7 +127,7 @@ stops:
       options:
         - { en: Switches node-1 on, zh-CN: 给 node-1 重新通电 }
         - { en: Moves the running pod, zh-CN: 把运行中的 Pod 搬走 }
-        - { en: Starts a new copy, zh-CN: 在别处另起一份 }
+        - { en: Starts a new copy, zh-CN: 在别处重新运行 }
       right: 2
       whyNot:
         - en: Kubernetes manages the programs on the machines. It cannot switch a machine back on.
@@ -162,16 +162,16 @@ stops:
       - seen: { lost: 0 }
         says: { en: No pod ran on $KNOB(machine). That was luck., zh-CN: $KNOB(machine) 上恰好没有 Pod，这只是运气好。 }
       - seen: { left: 0 }
-        says: { en: 'Visitors got no answer for six minutes. Then Kubernetes started a new pod by itself.', zh-CN: 访客有六分钟得不到应答，之后 Kubernetes 自己启动了新 Pod。 }
+        says: { en: 'Visitors got no answer for six minutes. Then Kubernetes started a new pod by itself.', zh-CN: 网站有六分钟打不开，之后 Kubernetes 自己启动了新 Pod。 }
       - says:
           en: $SEEN(left|copy|copies) kept answering, until there were $KNOB(copies) again.
-          zh-CN: 有 $SEEN(left) 份一直在应答，后来又恢复到 $KNOB(copies) 份。
+          zh-CN: 有 $SEEN(left) 份一直在响应，后来又恢复到 $KNOB(copies) 份。
     turn:
-      ask: { en: 'keep a copy running while another loses power.', zh-CN: 让网站的一份断电时，还有别的照常运行。 }
+      ask: { en: 'keep a copy running while another loses power.', zh-CN: 想办法让网站断电一份，其余照常运行。 }
       seen: { lost: { min: 1 }, left: { min: 1 } }
       parts:
         lost: { en: 'a copy loses its machine', zh-CN: '有一份断了电' }
-        left: { en: 'another keeps running', zh-CN: '还有别的在运行' }
+        left: { en: 'another keeps running', zh-CN: '其余照常运行' }
       solution: { copies: 2 }
 
   - name: { en: Ask for more, zh-CN: 修改要求 }
@@ -192,12 +192,12 @@ stops:
     subject: [newPods]
     says:
       en: Three copies run on two nodes, so one failure cannot stop them all.
-      zh-CN: 三份网站分在两个节点上，坏一台机器也不会全停。
+      zh-CN: 网站在两个节点上共运行三份，坏一台机器也不会全停。
     goal:
       - objects: { kind: deployment, name: site, where: { status.readyReplicas: 3 } }
       - objects: { kind: pods, count: { min: 1, max: 2 }, where: { spec.nodeName: node-1 } }
     choices:
-      - label: { en: New words, zh-CN: 换一句话 }
+      - label: { en: New words, zh-CN: 换句欢迎语 }
         do:
           - fault: { type: nodeStart, node: node-1 }
           - run: kubectl set env deployment/site 'ECHO_TEXT=Open all night'
@@ -207,7 +207,7 @@ stops:
         subject: [newPods]
         says:
           en: Kubernetes started a pod with the new words, and then removed the old one.
-          zh-CN: Kubernetes 先启动带着新内容的 Pod，再删除旧的。
+          zh-CN: Kubernetes 先启动新内容的 Pod，再删除旧 Pod。
         goal:
           objects: { kind: pods, count: 1, every: true, where: { 'spec.containers[0].env[0].value': Open all night, 'status.conditions[type=Ready].status': 'True' } }
 
@@ -247,7 +247,7 @@ quiz:
       right: true
       because:
         en: It was never part of the desired state, so nothing is missing.
-        zh-CN: 期望状态里从来没有它，所以集群并不觉得少了什么。
+        zh-CN: 期望状态里本来就没有它，集群也就不会去补。
     - text: { en: Replaces it at once, zh-CN: 立即另起一个 }
       because:
         en: Kubernetes does not adopt containers that others have started.

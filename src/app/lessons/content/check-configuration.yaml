@@ -7,7 +7,7 @@ title:
   zh-CN: 检验：一项配置，两个程序
 about:
   en: Change a setting, and get it to every program that uses it.
-  zh-CN: 修改一项配置，让用到它的程序都生效。
+  zh-CN: 修改一项配置，让相关程序都用上新值。
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [settings], without: [lanes, versions] }
 
@@ -64,7 +64,7 @@ setup:
 tasks:
   - ask:
       en: A concert has moved to $DAY. Let no program go on saying Friday.
-      zh-CN: 一场音乐会改到了 $DAY。不要让任何程序还写着 Friday。
+      zh-CN: 音乐会改到了 $DAY。别让任何程序再显示 Friday。
     checklist:
       - text:
           en: The setting says $DAY
@@ -73,7 +73,7 @@ tasks:
           objects: { kind: configmap, name: concert, where: { data.DAY: $DAY } }
       - text:
           en: Every program has it
-          zh-CN: 每个程序都拿到了它
+          zh-CN: 每个程序都用上了新值
         needs: [1]
         goal:
           - exec: { selector: app=posters, command: printenv DAY, equals: $DAY }
@@ -103,7 +103,7 @@ tasks:
 
 debrief:
   en: Changing a ConfigMap restarts nothing. Each program that uses it needs a new container.
-  zh-CN: 修改 ConfigMap 不会重启任何东西。用到它的每个程序都需要新的容器。
+  zh-CN: 修改 ConfigMap 不会触发重启。用到它的程序都得换新容器。
 ability:
   en: Change a setting in a ConfigMap, and get it to the program.
   zh-CN: 修改 ConfigMap 里的配置，并让程序用上它。

@@ -35,7 +35,7 @@ tasks:
         goal: { output: { of: 'curl -s localhost:$PORT', contains: closed today } }
         unmet:
           - en: The container behind port $PORT does not have the notice.
-            zh-CN: $PORT 端口后面的容器里还没有这份通知。
+            zh-CN: $PORT 端口对应的容器里还没有这份通知。
       - text:
           en: Port 8080 keeps its page
           zh-CN: 8080 端口的页面不变

@@ -79,7 +79,7 @@ tasks:
 
 debrief:
   en: A file can be accepted and still be wrong. The events say where.
-  zh-CN: 文件被接受了，不代表它没有错。错在哪里，事件会告诉你。
+  zh-CN: 文件应用成功，不代表没有错。错在哪里，事件会告诉你。
 ability:
   en: Repair a pod that does not start.
   zh-CN: 修好启动不了的 Pod。

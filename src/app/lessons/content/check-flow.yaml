@@ -7,7 +7,7 @@ title:
   zh-CN: 检验：忙不过来的维基
 about:
   en: Have the cluster keep more pods of a wiki running.
-  zh-CN: 让集群为维基保持更多的 Pod。
+  zh-CN: 让集群为维基多运行几个 Pod。
 cluster: { behaviorVersion: 12, nodes: 3 }
 view: cluster
 quiet: true
@@ -20,10 +20,10 @@ tasks:
   - title: { en: The file is lost, zh-CN: 文件找不到了 }
     ask:
       en: A wiki runs in two pods, and nobody has its file. Use the terminal, or the view.
-      zh-CN: 一个维基运行在两个 Pod 里，可谁也没有它的文件。可以用终端，也可以直接在视图里操作。
+      zh-CN: 维基网站有两个 Pod，可它的文件找不到了。你可以用终端，也可以直接在视图里操作。
     wanted:
       en: It keeps exactly $COUNT pods, even if one is deleted later.
-      zh-CN: 它保持正好 $COUNT 个 Pod，以后删掉一个也会补上。
+      zh-CN: 维基正好有 $COUNT 个 Pod，删掉一个也会自动补上。
     goal:
       - objects: { kind: deployment, name: wiki, where: { spec.replicas: $COUNT } }
       - objects: { kind: pods, selector: app=wiki, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT, every: true }
@@ -31,10 +31,10 @@ tasks:
       - when: { ran: { command: 'kubectl run' } }
         text:
           en: Nothing would replace a pod that you start by hand.
-          zh-CN: 手动启动的 Pod，删掉以后没有谁会来补。
+          zh-CN: 手动启动的 Pod，删掉后不会自动补上。
       - text:
           en: Do not start the pods yourself. Tell the Deployment how many you want, with a command or on its card in the view.
-          zh-CN: 不用自己去启动 Pod。用命令，或者点击视图里的 Deployment，告诉它你想要几个。
+          zh-CN: 不用自己启动 Pod。用命令，或者点击视图里的 Deployment，修改副本数就行。
       - text:
           en: Type `$ kubectl scale deployment wiki --replicas=$COUNT`
           zh-CN: 输入 `$ kubectl scale deployment wiki --replicas=$COUNT`
@@ -48,5 +48,5 @@ debrief:
   zh-CN: 你只改了一个数字。其余的由集群的各个组件完成。
 ability:
   en: Change how many pods a Deployment keeps.
-  zh-CN: 调整 Deployment 保持的 Pod 数量。
+  zh-CN: 调整 Deployment 的 Pod 数量。
 docs: /docs/concepts/workloads/controllers/deployment/

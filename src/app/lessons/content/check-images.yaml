@@ -7,7 +7,7 @@ title:
   zh-CN: 检验：缺少的镜像
 about:
   en: Get an image from a Dockerfile to the nodes that wait for it.
-  zh-CN: 从 Dockerfile 做出镜像，送到正等着它的节点上。
+  zh-CN: 用 Dockerfile 构建镜像，让等待中的节点用上它。
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 quiet: true
@@ -51,19 +51,19 @@ setup:
 tasks:
   - ask:
       en: The pods of a quiz wait for an image that does not exist yet. Its Dockerfile is ready. Get them to run, and leave `quiz.yaml` as it is.
-      zh-CN: 一个问答游戏的 Pod 在等一个还不存在的镜像。Dockerfile 已经写好了。请让它们运行起来，不要改 `quiz.yaml`。
+      zh-CN: 问答游戏的 Pod 要用的镜像还不存在，Dockerfile 已经写好了。请让这些 Pod 运行起来，不要改 `quiz.yaml`。
     wanted:
       en: Two ready pods of `quiz`, with the image `student/quiz:$TAG`.
       zh-CN: '`quiz` 有两个就绪的 Pod，镜像是 `student/quiz:$TAG`。'
     steps:
       - text:
           en: The image exists
-          zh-CN: 镜像已经做好
+          zh-CN: 镜像已构建
         goal:
           output: { of: 'docker image inspect student/quiz:$TAG', exitCode: 0 }
       - text:
           en: The nodes run it
-          zh-CN: 节点运行了它
+          zh-CN: 镜像已运行
         entries: [1, 2]
     goal:
       - objects: { kind: deployment, name: quiz, where: { 'spec.template.spec.containers[0].image': { matches: 'student/quiz:$TAG$' } } }
@@ -71,7 +71,7 @@ tasks:
     hints:
       - text:
           en: An image is built first. The nodes can pull it only after it has been pushed, under exactly the name that the pods ask for.
-          zh-CN: 镜像要先构建，再推送，节点才能拉取。它的名字必须和 Pod 要求的完全一致。
+          zh-CN: 镜像要先构建，再推送，节点才能拉取。镜像名必须和 Pod 要求的完全一致。
       - text:
           en: 'Build it, with the dot at the end: `$ docker build -t student/quiz:$TAG .`'
           zh-CN: 先构建，别漏了末尾的点：`$ docker build -t student/quiz:$TAG .`
@@ -87,7 +87,7 @@ tasks:
 
 debrief:
   en: Nodes get an image only after a push. They ask for it by its full name.
-  zh-CN: 推送之后节点才拿得到镜像。它们是按完整的名字来找的。
+  zh-CN: 推送之后节点才拿得到镜像。节点按完整的镜像名查找。
 ability:
   en: Build and push the image that a pod asks for.
   zh-CN: 构建并推送 Pod 所要求的镜像。

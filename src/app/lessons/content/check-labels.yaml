@@ -6,7 +6,7 @@ variables:
   TWO: [blue, omar, south]
 title:
   en: 'Check: only the right pods'
-  zh-CN: 检验：只选对的 Pod
+  zh-CN: 检验：选对 Pod
 about:
   en: Let a Service find a pod that it misses.
   zh-CN: 让 Service 找到漏掉的 Pod。
@@ -36,11 +36,11 @@ setup:
 tasks:
   - ask:
       en: One pod of a chat gets all its users, and another none. Mend the Service.
-      zh-CN: 一个聊天应用的用户全挤在一个 Pod 上，另一个却没人用。请修好它的 Service。
+      zh-CN: 聊天应用的用户全挤在一个 Pod 上，另一个却闲着。请修好这个应用的 Service。
     checklist:
       - text:
           en: It reaches `chat-1` and `chat-2`
-          zh-CN: 它通向 `chat-1` 和 `chat-2`
+          zh-CN: 指向 `chat-1` 和 `chat-2`
         goal:
           output: { of: &reached "kubectl get endpointslices -l kubernetes.io/service-name=chat -o 'jsonpath={..targetRef.name}'", matches: 'chat-\d.*chat-\d' }
         unmet:
@@ -48,7 +48,7 @@ tasks:
             zh-CN: 其中有 Pod 缺少选择算符要求的标签。
       - text:
           en: It does not reach `beta`
-          zh-CN: 它不通向 `beta`
+          zh-CN: 不指向 `beta`
         goal:
           not: { output: { of: *reached, contains: beta } }
         unmet:
@@ -72,8 +72,8 @@ tasks:
 
 debrief:
   en: Each label in a selector narrows it. Ask only for those that all the right pods share.
-  zh-CN: 选择算符每多一个标签，范围就小一些。只写那些该选的 Pod 都有的标签。
+  zh-CN: 选择算符每多一个标签，范围就小一些。只写目标 Pod 共有的标签。
 ability:
   en: Use labels to decide which pods a Service reaches.
-  zh-CN: 用标签决定 Service 通向哪些 Pod。
+  zh-CN: 用标签决定 Service 指向哪些 Pod。
 docs: /docs/concepts/overview/working-with-objects/labels/

@@ -5,10 +5,10 @@ variables:
   IMAGE: ['redis:7', 'memcached:1.6', 'redis:7']
 title:
   en: 'Check: two programs together'
-  zh-CN: 检验：两个程序在一起
+  zh-CN: 检验：两个程序一起运行
 about:
   en: Run a second program right beside a web server.
-  zh-CN: 让另一个程序紧挨着 Web 服务器运行。
+  zh-CN: 给 Web 服务器配一个一起运行的程序。
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 quiet: true
@@ -43,7 +43,7 @@ tasks:
       - when: { objects: { kind: pod, name: forum, where: { 'spec.containers[*].name': { not: $HELPER } } } }
         text:
           en: 'The pod exists already, and a pod cannot gain a container. Delete it in the **Terminal** tab, and then apply the file with both: `kubectl delete pod forum`'
-          zh-CN: Pod 已经建好了，而 Pod 不能再添容器。先在**终端**里删除它，再应用写有两个容器的文件：`kubectl delete pod forum`
+          zh-CN: Pod 已经建好，不能再加容器。先在**终端**里删除它，再应用写有两个容器的文件：`kubectl delete pod forum`
       - text:
           en: Containers share an address when they are in the same pod. `containers` is a list, and each entry begins with a dash.
           zh-CN: 同一个 Pod 里的容器共用地址。`containers` 是一个列表，每一项都以短横线开头。
@@ -62,5 +62,5 @@ debrief:
   zh-CN: 它们在同一个 Pod 里。所以节点和地址都是共用的。
 ability:
   en: Put containers that belong together into one pod.
-  zh-CN: 把需要在一起的容器放进同一个 Pod。
+  zh-CN: 把要一起运行的容器放进同一个 Pod。
 docs: /docs/concepts/workloads/pods/

@@ -48,7 +48,7 @@ setup:
 tasks:
   - ask:
       en: The last update of `$APP` turned visitors away. Update it to `nginx:1.28`, without a failed visit.
-      zh-CN: '`$APP` 上一次更新时，有访客被拒之门外。请把它更新到 `nginx:1.28`，不让一次访问失败。'
+      zh-CN: '`$APP` 上一次更新时，有访客被拒之门外。请把它更新到 `nginx:1.28`，不能有访问失败。'
     tryAgain: files
     wanted:
       en: All pods run `nginx:1.28`, and no visit has failed.
@@ -63,7 +63,7 @@ tasks:
     hints:
       - text:
           en: The probe and the pause are there. Read the file again. In which order does it replace the pods?
-          zh-CN: 探针和停止前的等待都有了。再读一遍文件：它是按什么顺序替换 Pod 的？
+          zh-CN: 探针和停止前的等待都有了。再读一遍文件：Pod 是按什么顺序替换的？
       - text:
           en: '`Recreate` stops all old pods first. Write `type: RollingUpdate` and the new image, and apply.'
           zh-CN: '`Recreate` 会先停掉全部旧 Pod。写上 `type: RollingUpdate` 和新的镜像，再应用。'
@@ -80,7 +80,7 @@ tasks:
 
 debrief:
   en: Recreate leaves a gap. A rolling update always keeps ready pods.
-  zh-CN: Recreate 会留下空档。滚动更新则始终留着就绪的 Pod。
+  zh-CN: Recreate 会留下空档。滚动更新则始终有 Pod 就绪。
 ability:
   en: Update without a gap.
   zh-CN: 更新应用而不中断服务。

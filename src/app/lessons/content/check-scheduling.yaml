@@ -59,17 +59,17 @@ tasks:
           objects: { kind: pods, selector: app=video, where: { 'status.conditions[type=Ready].status': 'True' }, count: $COUNT, every: true }
       - text:
           en: Each reserves as many whole CPUs as can fit
-          zh-CN: 每个 Pod 都预留了放得下的最多整数个 CPU
+          zh-CN: 每个 Pod 预留尽量多的 CPU（取整数）
         needs: [1]
         goal:
           objects: { kind: pods, selector: app=video, where: { 'spec.containers[0].resources.requests.cpu': { quantity: $FIT } }, every: true }
         unmet:
           - en: They run, but this is not the largest whole number of CPUs that fits on the two nodes.
-            zh-CN: Pod 都运行了，但这还不是两个节点放得下的最大整数。
+            zh-CN: Pod 都运行了，但 CPU 取更大的整数，两个节点也放得下。
     hints:
       - text:
           en: A pod cannot be split between nodes. How many of the $COUNT pods must the fuller node hold?
-          zh-CN: 一个 Pod 不能拆到两个节点上。$COUNT 个 Pod 里，较满的那个节点要放几个？
+          zh-CN: 一个 Pod 不能拆到两个节点上。共 $COUNT 个 Pod，较满的那个节点要放几个？
       - text:
           en: Divide one node’s $CPUS CPUs by that number, and round down. The result goes under `requests` in `video.yaml`.
           zh-CN: 用一个节点的 $CPUS 个 CPU 除以这个数，再向下取整。结果写在 `video.yaml` 的 `requests` 下面。

@@ -5,7 +5,7 @@ variables:
   APP: [forum, wiki, blog]
 title:
   en: 'Check: pods that come back'
-  zh-CN: 检验：让 Pod 自己回来
+  zh-CN: 检验：让 Pod 自动恢复
 about:
   en: Make sure that lost pods are replaced.
   zh-CN: 确保 Pod 丢了以后有新的补上。
@@ -78,7 +78,7 @@ tasks:
     hints:
       - text:
           en: Compare the two files. Nothing replaces a pod that was created by itself.
-          zh-CN: 比较一下两个文件。单独创建的 Pod 丢了，没有谁会来补。
+          zh-CN: 比较一下两个文件。单独创建的 Pod 丢了，不会自动补上。
       - text:
           en: 'Copy the text of `mail.yaml` into `$APP.yaml`, and replace each `mail` with `$APP`. Write `replicas: $COUNT` and `image: httpd:2.4`.'
           zh-CN: '把 `mail.yaml` 的内容复制到 `$APP.yaml`，每个 `mail` 都换成 `$APP`，再写上 `replicas: $COUNT` 和 `image: httpd:2.4`。'
@@ -111,7 +111,7 @@ tasks:
 
 debrief:
   en: A pod comes back only if something counts. A Deployment’s ReplicaSet does.
-  zh-CN: 有谁在清点，丢了的 Pod 才会补上。Deployment 的 ReplicaSet 做的就是这件事。
+  zh-CN: 有控制器清点，丢了的 Pod 才会补上。Deployment 的 ReplicaSet 就负责这件事。
 ability:
   en: Write a Deployment.
   zh-CN: 写出一个 Deployment。

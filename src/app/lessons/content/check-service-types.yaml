@@ -7,7 +7,7 @@ title:
   zh-CN: 检验：给访客一个地址
 about:
   en: Publish an application at an address that belongs to no node.
-  zh-CN: 用一个不属于任何节点的地址发布应用。
+  zh-CN: 用一个不依赖任何节点的地址发布应用。
 cluster: { behaviorVersion: 12, nodes: 3 }
 view: { name: cluster, layers: [addresses] }
 
@@ -54,11 +54,11 @@ setup:
 tasks:
   - ask:
       en: A library’s posters say port $PORT, at one address that belongs to no node. Make that true.
-      zh-CN: 图书馆的海报上写着：只有一个地址，不属于任何节点，端口是 $PORT。请把它变成现实。
+      zh-CN: 图书馆的海报上写着：只有一个地址，不依赖任何节点，端口是 $PORT。请照此配置。
     checklist:
       - text:
           en: It has such an address
-          zh-CN: 有了这样一个地址
+          zh-CN: 有符合要求的地址
         goal:
           objects: { kind: services, where: { spec.selector.app: library, 'status.loadBalancer.ingress[0].ip': { exists: true } } }
         unmet:
@@ -103,7 +103,7 @@ tasks:
 
 debrief:
   en: A load balancer has its own address. Visitors call the Service’s `port` there.
-  zh-CN: 负载均衡器有自己的地址。访客在那里访问的是 Service 的 `port`。
+  zh-CN: 负载均衡器有自己的地址。访问时用的端口是 Service 的 `port`。
 ability:
   en: Publish an application at one address.
   zh-CN: 用一个地址发布应用。

@@ -7,7 +7,7 @@ title:
   zh-CN: 检验：节点可能出故障
 about:
   en: Prepare an application for the loss of a node.
-  zh-CN: 让应用经得起一个节点的故障。
+  zh-CN: 让应用扛得住一个节点的故障。
 cluster: { behaviorVersion: 12, nodes: 3 }
 view: cluster
 
@@ -60,11 +60,11 @@ setup:
 tasks:
   - ask:
       en: If `$NODE` loses power, `tickets` is gone for good. Prepare it for the loss of any node.
-      zh-CN: 一旦 `$NODE` 断电，`tickets` 就再也起不来了。请让它经得起任何一个节点的故障。
+      zh-CN: 一旦 `$NODE` 断电，`tickets` 就再也起不来了。请让它扛得住任何一个节点的故障。
     checklist:
       - text:
           en: It runs on several nodes
-          zh-CN: 它运行在多个节点上
+          zh-CN: 运行在多个节点上
         goal:
           - objects: { kind: pods, selector: app=tickets, where: { spec.nodeName: { not: node-1 }, 'status.conditions[type=Ready].status': 'True' } }
           - objects: { kind: pods, selector: app=tickets, where: { spec.nodeName: { not: node-2 }, 'status.conditions[type=Ready].status': 'True' } }
@@ -85,7 +85,7 @@ tasks:
     hints:
       - text:
           en: One pod is not enough. And more pods help only if they may run on different nodes.
-          zh-CN: 只有一个 Pod 是不够的。而且只有能分到不同的节点上，多几个 Pod 才有用。
+          zh-CN: 一个 Pod 不够。多个 Pod 还得分散在不同节点上才有用。
       - text:
           en: 'The line `nodeName: $NODE` puts every pod on that node. Remove it, so that the scheduler chooses.'
           zh-CN: '`nodeName: $NODE` 这一行把所有 Pod 都放到了这个节点上。删掉它，让调度器来选。'
@@ -108,8 +108,8 @@ tasks:
 
 debrief:
   en: Replicas on one node fail together. Let the scheduler spread them.
-  zh-CN: 同一个节点上的副本会一起倒下。让调度器把它们分散开。
+  zh-CN: 同一个节点上的副本会一起宕机。要让调度器把它们分散开。
 ability:
   en: Survive the loss of a node.
-  zh-CN: 让应用经得起一个节点的故障。
+  zh-CN: 让应用扛得住一个节点的故障。
 docs: /docs/concepts/workloads/pods/disruptions/

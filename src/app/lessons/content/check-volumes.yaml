@@ -6,10 +6,10 @@ variables:
   CLAIM: [book, archive, album]
 title:
   en: 'Check: files that stay'
-  zh-CN: 检验：留得住的文件
+  zh-CN: 检验：保住文件
 about:
   en: Keep a program’s files when its pod is replaced.
-  zh-CN: 让程序的文件在 Pod 替换后依然还在。
+  zh-CN: 换了 Pod，程序的文件也不丢。
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [claims] }
 
@@ -58,7 +58,7 @@ setup:
 tasks:
   - ask:
       en: '`$APP` saves its files in `$DIR`, and loses them with every pod. Make them stay.'
-      zh-CN: '`$APP` 把文件保存在 `$DIR` 里，可每换一次 Pod，文件就丢了。请让它们保留下来。'
+      zh-CN: '`$APP` 把文件保存在 `$DIR` 里，可每换一次 Pod，文件就丢了。请保住这些文件。'
     checklist:
       - text:
           en: Its pod has a lasting disk
@@ -70,7 +70,7 @@ tasks:
             where: { 'spec.volumes[*].persistentVolumeClaim.claimName': { exists: true }, 'status.conditions[type=Ready].status': 'True' }
         unmet:
           - en: No ready pod of `$APP` uses a claim.
-            zh-CN: '`$APP` 还没有使用 PVC 的就绪 Pod。'
+            zh-CN: '`$APP` 还没有已就绪且使用 PVC 的 Pod。'
       - text:
           en: The next pod finds the files
           zh-CN: 下一个 Pod 能找到这些文件
@@ -81,7 +81,7 @@ tasks:
           exec: { selector: app=$APP, command: cat $DIR/test-note, equals: kept }
         unmet:
           - en: The test tried to save a file in `$DIR`, and replaced the pod. The new pod did not have it. Where is the volume mounted?
-            zh-CN: 测试尝试在 `$DIR` 里保存文件，再替换 Pod，结果新 Pod 里没有这个文件。卷挂载在哪里？
+            zh-CN: 测试先往 `$DIR` 里写文件，再替换 Pod，结果新 Pod 里没有这个文件。卷挂载在哪里？
     hints:
       - text:
           en: 'Two things decide whether a file stays: what kind of volume the pod has, and where the container mounts it.'

@@ -48,7 +48,7 @@ tasks:
       - when: { objects: { kind: pod, name: mail, where: { 'spec.containers[0].image': { contains: httpd } } } }
         text:
           en: 'The file still named `mail`, so it changed that pod. Apply it with `name: mail` and `image: nginx:1.27` again.'
-          zh-CN: '文件里的名字还是 `mail`，所以改动的是它。请写回 `name: mail` 和 `image: nginx:1.27`，再应用一次。'
+          zh-CN: '文件里的名字没换，所以你改的是 `mail`。请改回 `name: mail` 和 `image: nginx:1.27`，再应用一次。'
       - text:
           en: Kubernetes knows a pod by the name under `metadata`. Another name means another pod.
           zh-CN: Kubernetes 靠 `metadata` 下面的名字认出 Pod。名字不同，就是另一个 Pod。
@@ -68,7 +68,7 @@ tasks:
 
 debrief:
   en: Kubernetes knows each pod by its name. It found a node for yours.
-  zh-CN: Kubernetes 靠名字区分 Pod。节点由它替你找。
+  zh-CN: Kubernetes 靠名字区分 Pod。节点不用你来选。
 ability:
   en: Start a pod from a file.
   zh-CN: 用文件启动一个 Pod。

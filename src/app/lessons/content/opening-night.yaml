@@ -30,7 +30,7 @@ tasks:
   - title: { en: '8 pm: the doors open', zh-CN: 晚上八点，开门迎客 }
     ask:
       en: 'Tonight, a pod serves 100 visits a second, and costs money. If things go wrong, repair them and **Try again**: the clock goes back, and your changes stay.'
-      zh-CN: 今晚，一个 Pod 每秒能接待 100 次访问，而每个 Pod 都要花钱。要是出了岔子，先修好，再点击**再试一次**：时间会倒回去，你的修改则会保留。
+      zh-CN: 今晚，一个 Pod 每秒能处理 100 次访问，而每个 Pod 都要花钱。要是出了岔子，先修好，再点击**再试一次**：时间会倒回去，你的修改则会保留。
     events:
       - visitors: { service: site, rate: 450 }
         says: { en: Word has got around. 450 visitors a second., zh-CN: 消息传开了，每秒涌来 450 位访客。 }
@@ -38,12 +38,12 @@ tasks:
     tryAgain: changes
     wanted:
       en: No visit fails, with at most five pods.
-      zh-CN: 最多用五个 Pod，不让一次访问失败。
+      zh-CN: 最多用五个 Pod，不能有访问失败。
     hints:
       - when: &tooFew { objects: { kind: deployment, name: site, where: { spec.replicas: { max: 4 } } } }
         text:
           en: Your pods cannot serve 450 visits a second. How many would it take?
-          zh-CN: 现有的 Pod 接待不了每秒 450 次访问。算一算，需要几个？
+          zh-CN: 现有的 Pod 处理不了每秒 450 次访问。算一算，需要几个？
       - when: &tooMany { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 6 } } } }
         text:
           en: That is more pods than you need, and than you can pay for so far.
@@ -79,7 +79,7 @@ tasks:
     tryAgain: changes
     wanted:
       en: No visit fails, with the same five replicas.
-      zh-CN: 仍然只用五个副本，不让一次访问失败。
+      zh-CN: 仍然只用五个副本，不能有访问失败。
     hints:
       - &lostReplicas
         when: *tooFew
@@ -113,7 +113,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 3, spec.strategy.rollingUpdate.maxUnavailable: 0 } } }
     learned:
       en: The broken pods got no visits, and all five good ones stayed.
-      zh-CN: 坏掉的 Pod 没有收到访问，五个正常的 Pod 也都留下了。
+      zh-CN: 坏掉的 Pod 没有收到请求，五个正常的 Pod 也都还在。
 
   - title: { en: '10 pm: clean up', zh-CN: 晚上十点，收拾残局 }
     ask:
@@ -122,7 +122,7 @@ tasks:
     tryAgain: files
     wanted:
       en: Only your own version runs, and no visit fails.
-      zh-CN: 只留下你自己的版本，不让一次访问失败。
+      zh-CN: 只留下你自己的版本，不能有访问失败。
     hints:
       - *lostReplicas
       - text:
@@ -144,7 +144,7 @@ tasks:
       - actions: { run: kubectl delete pods -l app=site }
     learned:
       en: The broken pods are gone, and no visitor ever knew.
-      zh-CN: 坏掉的 Pod 清走了，访客自始至终都不知情。
+      zh-CN: 坏掉的 Pod 清理掉了，访客自始至终毫无察觉。
 
   - title: { en: '11 pm: one hour to go', zh-CN: 晚上十一点，最后一小时 }
     ask:
@@ -154,7 +154,7 @@ tasks:
       - fault: { type: nodeStop, node: node-2 }
         says:
           en: node-2 loses power. Visits to its pods fail until Kubernetes notices, which you cannot prevent.
-          zh-CN: node-2 断电了。在 Kubernetes 发现之前，发往它上面 Pod 的访问都会失败，这一点谁也避免不了。
+          zh-CN: node-2 断电了。在 Kubernetes 发现之前，发往该节点 Pod 的请求都会失败，这一点谁也避免不了。
       - run: sleep 60
     tryAgain: changes
     wanted:
@@ -166,7 +166,7 @@ tasks:
           - not: &hit { traffic: { service: site, failed: { min: 1 }, since: task } }
         text:
           en: On a real night, you would not know which node fails. Let your pods use all three.
-          zh-CN: 现实中你不会知道哪个节点要出故障，请让 Pod 用上全部三个节点。
+          zh-CN: 现实中没法预知哪个节点会出故障，请把 Pod 分散到三个节点上。
       - when: { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 9 } } } }
         text:
           en: That is more pods than you need. Five must remain when a node with a third of them is lost.
@@ -195,7 +195,7 @@ tasks:
   - title: { en: Midnight, zh-CN: 午夜 }
     ask:
       en: 'You have watched other people’s visits all night. Now it is your turn: `open http://203.0.113.2`'
-      zh-CN: 看了一整晚别人的访问，现在轮到你了：`open http://203.0.113.2`
+      zh-CN: 看别人访问了一整晚，现在轮到你了：`open http://203.0.113.2`
     events:
       - visitors: { service: site, rate: 5 }
         says: { en: The crowd goes home., zh-CN: 人潮散去了。 }
@@ -214,11 +214,11 @@ tasks:
       visit: http://203.0.113.2/
     learned:
       en: Still open.
-      zh-CN: 它还开着。
+      zh-CN: 网站还开着。
 
 debrief:
   en: Your site came through a crowd, a bad release and a lost node. Now it is ready for all three.
-  zh-CN: 人潮、出错的发布、节点断电，你的网站都挺过来了。再遇到这三件事，它已经有了准备。
+  zh-CN: 人潮、发布出错、节点断电，你的网站都挺过来了。再遇到这三件事，也有准备了。
 ability:
   en: Prepare a site for a bad night.
   zh-CN: 让网站提前为各种意外做好准备。

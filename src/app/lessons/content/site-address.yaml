@@ -4,7 +4,7 @@ title:
   zh-CN: 给所有访客一个地址
 about:
   en: Give your site an address that outlives any node.
-  zh-CN: 给网站一个地址，哪个节点出故障都不影响它。
+  zh-CN: 给网站一个不受节点故障影响的地址。
 cluster: { nodes: 3 }
 view: { name: cluster, layers: [addresses] }
 site: settings
@@ -56,7 +56,7 @@ tasks:
     hints:
       - text:
           en: Your port, {{port}}, is open on every node. Each node shows its address.
-          zh-CN: 每个节点都开着你的 {{port}} 端口，节点的地址就写在它上面。
+          zh-CN: 每个节点都开放了 {{port}} 端口，地址就标在节点上。
       - text:
           en: 'Try node-2: `open http://172.18.0.3:{{port}}`'
           zh-CN: '试试 node-2：`open http://172.18.0.3:{{port}}`'
@@ -77,7 +77,7 @@ tasks:
   - title: { en: Let them back in, zh-CN: 让访客回来 }
     ask:
       en: node-2 could be next. Your visitors will switch only to an address that belongs to no node.
-      zh-CN: 下一个出故障的也许就是 node-2。只有不属于任何节点的地址，访客才肯改用。
+      zh-CN: 下一个出故障的也许就是 node-2。新地址不依赖任何节点，访客才肯用。
     wanted:
       en: Every visitor gets your page, while node-1 is off.
       zh-CN: node-1 仍然断电，但每位访客都能看到你的网页。
@@ -101,7 +101,7 @@ tasks:
       - actions: { run: kubectl scale deployment site --replicas=5 }
     learned:
       en: They are back. The load balancer uses only healthy nodes.
-      zh-CN: 访客回来了。负载均衡器只把访问交给正常的节点。
+      zh-CN: 访客回来了。负载均衡器只把请求转给正常的节点。
 
   - title: { en: Too public, zh-CN: 不该公开的也公开了 }
     ask:
@@ -143,7 +143,7 @@ tasks:
 
 debrief:
   en: Visitors come through a load balancer. Everything else stays inside.
-  zh-CN: 访客经负载均衡器进来。其余的都留在集群内部。
+  zh-CN: 访客经负载均衡器进来。其余 Service 不对外。
 ability:
   en: Choose the type of a Service.
   zh-CN: 为 Service 选择合适的类型。

@@ -31,15 +31,15 @@ tasks:
       zh-CN: "网页需要 Web 服务器。先在 Docker 里试试 nginx。`-d` 让它在后台运行，`-p` 把 8080 端口接到它的 80 端口。\n\n`docker run -d --name try -p 8080:80 nginx:1.27`\n\n然后看一看：`open http://localhost:8080`"
     wanted:
       en: nginx answers on port 8080.
-      zh-CN: nginx 在 8080 端口应答。
+      zh-CN: nginx 在 8080 端口响应。
     steps:
       - text:
           en: Start it
-          zh-CN: 启动它
+          zh-CN: 启动容器
         entries: [1]
       - text:
           en: Open its page
-          zh-CN: 打开它的页面
+          zh-CN: 打开页面
         entries: [2]
     goal:
       - output: { of: docker port try, contains: ':8080' }
@@ -90,7 +90,7 @@ tasks:
       - when: *unchanged
         text:
           en: The container’s copy has no new line. Add one to `index.html`, and copy the file again.
-          zh-CN: 容器里的那份还没有新的一行。先在 `index.html` 里加上，再复制一次。
+          zh-CN: 容器里的页面还没有新内容。先在 `index.html` 里加一行，再复制一次。
       - text:
           en: Keep `$PRICE` in the page. Editing the file does not change the container, so copy it after each edit.
           zh-CN: 页面里要保留 `$PRICE`。改文件不会改变容器，所以每次改完都要再复制。
@@ -127,7 +127,7 @@ tasks:
             right: true
             because:
               en: Each container starts from the image.
-              zh-CN: 每个容器都是从镜像开始的。
+              zh-CN: 每个容器都是按镜像新建的。
           - text:
               en: None, as port 80 is taken
               zh-CN: 打不开，80 端口已经被占用了
@@ -139,7 +139,7 @@ tasks:
           goal: { output: { of: 'curl -s localhost:8081', contains: Welcome to nginx } }
     wanted:
       en: A second nginx answers on port 8081, and the first runs on.
-      zh-CN: 第二个 nginx 在 8081 端口应答，第一个照常运行。
+      zh-CN: 第二个 nginx 在 8081 端口响应，第一个照常运行。
     goal:
       - output: { of: 'curl -s localhost:8081', exitCode: 0 }
       - *served
@@ -147,7 +147,7 @@ tasks:
       - when: { ran: { command: docker run, output: { matches: 'already in use|already allocated' } } }
         text:
           en: It needs a name that no container has, and the port 8081.
-          zh-CN: 要用一个还没有容器用过的名字，端口用 8081。
+          zh-CN: 换一个没被占用的容器名，端口用 8081。
       - text:
           en: Use `$ docker run` as before, with another name. The machine’s port comes before the colon.
           zh-CN: 和刚才一样用 `$ docker run`，换一个名字。冒号前面是机器的端口。
@@ -179,18 +179,18 @@ tasks:
     steps:
       - text:
           en: A server answers
-          zh-CN: 有服务器应答
+          zh-CN: 有服务器响应
         goal: [{ ran: { command: 'docker .*run', exitCode: 0 } }, { output: { of: 'curl -s localhost:8080', exitCode: 0 } }]
       - text:
           en: It has your page
-          zh-CN: 它显示你的页面
+          zh-CN: 显示你的页面
         entries: [1]
         goal: { ran: { command: 'docker .*run', exitCode: 0 } }
     goal: [*served]
     hints:
       - text:
           en: A new container has only the image’s files. Your `index.html` is still in your folder.
-          zh-CN: 新容器里只有镜像自带的文件。你的 `index.html` 还在自己的文件夹里。
+          zh-CN: 新容器里只有镜像自带的文件。`index.html` 还在你的文件夹里。
       - text:
           en: Type `$ docker run -d --name try -p 8080:80 nginx:1.27` and then `$ docker cp index.html try:/usr/share/nginx/html/`
           zh-CN: 先输入 `$ docker run -d --name try -p 8080:80 nginx:1.27` 再输入 `$ docker cp index.html try:/usr/share/nginx/html/`
@@ -199,11 +199,11 @@ tasks:
       - actions: [*start]
     learned:
       en: It is back, by hand.
-      zh-CN: 找回来了，不过靠的是手工。
+      zh-CN: 找回来了，不过全靠手动。
 
 debrief:
   en: A container’s files are its own, and go with it. Kubernetes replaces containers all the time, so your page needs a better home.
-  zh-CN: 容器里的文件只属于它自己，也随它一起消失。Kubernetes 随时会更换容器，所以你的页面得另找个地方放。
+  zh-CN: 容器里的文件会随容器一起消失。Kubernetes 随时会更换容器，所以你的页面得另找个地方放。
 ability:
   en: Run a container, and put your own files into it.
   zh-CN: 运行容器，并把自己的文件放进去。

@@ -85,9 +85,9 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].livenessProbe': null } } }
     learned:
       en: Some visits failed until the new pods were ready. These stay up.
-      zh-CN: 新 Pod 就绪之前，还有一些访问失败。现在它们不再重启了。
+      zh-CN: 新 Pod 就绪之前，还有部分访问失败。现在容器不再重启了。
 
-  - title: { en: You are the expert, zh-CN: 现在你是行家 }
+  - title: { en: You are the expert, zh-CN: 你也成了行家 }
     ask:
       en: Now they ask for your help.
       zh-CN: 这一回，同事来向你求助了。
@@ -110,7 +110,7 @@ tasks:
       run: kubectl logs draft
     learned:
       en: The program said so itself, in its log.
-      zh-CN: 答案是程序自己在日志里说的。
+      zh-CN: 答案就在程序的日志里。
 
 debrief:
   en: Events say what Kubernetes did. The log says what the program did.

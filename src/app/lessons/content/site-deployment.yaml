@@ -40,13 +40,13 @@ files:
                     value: {{words}}
 
 tasks:
-  - title: { en: Never down for good again, zh-CN: 让网站自己回来 }
+  - title: { en: Never down for good again, zh-CN: 让网站自动恢复 }
     ask:
       en: In `site.yaml`, your pod, without its helper, is now the `template` of a Deployment. The template tags each pod with a **label**, and the **selector** must look for that. Replace each `TODO`.
-      zh-CN: '`site.yaml` 里，你的 Pod 去掉了帮手，成了 Deployment 的模板（`template`）。模板给每个 Pod 贴上**标签**，**选择算符**必须按这个标签来找。把每个 `TODO` 换掉。'
+      zh-CN: '在 `site.yaml` 里，你的 Pod 去掉了帮手，成了 Deployment 的模板（`template`）。模板给每个 Pod 贴上**标签**，**选择算符**必须与它匹配。请填好所有 `TODO`。'
     wanted:
       en: The Deployment keeps exactly one pod running.
-      zh-CN: Deployment 保持正好一个 Pod 在运行。
+      zh-CN: Deployment 正好维持一个 Pod 运行。
     hints:
       - when: { objects: { kind: deployment, name: site, where: { spec.selector.matchLabels.app: { not: site } } } }
         text:
@@ -68,16 +68,16 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 1, spec.selector.matchLabels.app: web } } }
     learned:
       en: If this pod is lost, the selector finds none, and the template makes another.
-      zh-CN: 这个 Pod 要是没了，选择算符一个也找不到，就会照着模板再造一个。
+      zh-CN: 这个 Pod 要是没了，选择算符匹配不到 Pod，Deployment 就按模板新建。
 
   - title: { en: You are the kubelet, zh-CN: 你来当 kubelet }
     ask:
       en: A second replica is coming to node-2, and will not start without you. Like every pod, it has a small volume from Kubernetes.
-      zh-CN: 第二个副本就要来到 node-2，你不动手，它就不会启动。和所有 Pod 一样，它带着 Kubernetes 给的一个小卷。
+      zh-CN: 第二个副本即将分到 node-2，得由你来启动。和所有 Pod 一样，它带有 Kubernetes 提供的一个小卷。
     view: cluster
     wanted:
       en: It runs, and the API server knows.
-      zh-CN: 它运行起来，API 服务器也知道了。
+      zh-CN: 副本已运行，并已上报 API 服务器。
     seat:
       take: kubelet
       node: node-2
@@ -85,13 +85,13 @@ tasks:
     hints:
       - text:
           en: A container needs its volumes, a sandbox and its image. Nobody learns that it runs until you report it.
-          zh-CN: 容器需要卷、沙箱和镜像。你不上报，就没有谁知道它已经在运行。
+          zh-CN: 容器需要卷、沙箱和镜像。你不上报，就没人知道它已经在运行。
     goal:
       objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
     solution: [{ seat: mount }, { seat: sandbox }, { seat: pull }, { seat: start }, { seat: report }, { seat: wait }]
     learned:
       en: 'Every pod starts in this way. This one was ordered with `$ kubectl scale deployment site --replicas=2`'
-      zh-CN: 每个 Pod 都是这样启动的。这个副本是用这条命令要来的：`$ kubectl scale deployment site --replicas=2`
+      zh-CN: 每个 Pod 都是这样启动的。添加这个副本用的命令是：`$ kubectl scale deployment site --replicas=2`
 
   - title: { en: You are the scheduler, zh-CN: 你来当调度器 }
     ask:
@@ -110,7 +110,7 @@ tasks:
           - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-3 }, count: 0 }
         text:
           en: Two pods would fail with one node. A pod never moves, so undo your move, and choose another node.
-          zh-CN: 有一个节点一坏，就会带走两个 Pod。Pod 不能搬家，请撤销这一步，换一个节点。
+          zh-CN: 有个节点一旦坏了，就会损失两个 Pod。Pod 不能搬家，请撤销这一步，换个节点。
       - text:
           en: The node with the most room is not the safest. Which has no pod yet?
           zh-CN: 空间最大的节点未必最保险。哪个节点上还没有 Pod？
@@ -122,7 +122,7 @@ tasks:
       - actions: [{ seat: { bind: node-1 } }, { seat: wait }]
     learned:
       en: You only wrote down a node. Its kubelet did the rest.
-      zh-CN: 你只是写下了一个节点的名字，其余的都是那里的 kubelet 做的。
+      zh-CN: 你只写了一个节点名，剩下的事都是该节点的 kubelet 做的。
 
   - title: { en: Two are enough, zh-CN: 两个就够了 }
     ask:
@@ -132,7 +132,7 @@ tasks:
     predict:
       - ask:
           en: Three replicas run. You apply a file that says two. How many run then?
-          zh-CN: 三个副本正在运行。你应用一个写着两个的文件，之后会有几个？
+          zh-CN: 三个副本正在运行。把文件改成两个再应用，最后会有几个？
         options:
           - text: { en: Two, zh-CN: 两个 }
             right: true
@@ -155,7 +155,7 @@ tasks:
             objects: { kind: deployment, name: site, where: { spec.replicas: 2, status.replicas: 2, status.readyReplicas: 2 } }
     wanted:
       en: Your file and the cluster both have two replicas.
-      zh-CN: 文件里和集群里都是两个副本。
+      zh-CN: 文件和集群里的副本数都是两个。
     hints:
       - when: { ran: { command: scale } }
         text:
@@ -177,7 +177,7 @@ tasks:
 
 debrief:
   en: A Deployment says how many pods you want. Controllers, the scheduler and the kubelets each do one part.
-  zh-CN: Deployment 写明你要几个 Pod。控制器、调度器和 kubelet 各做其中的一步。
+  zh-CN: Deployment 写明需要几个 Pod。控制器、调度器和 kubelet 分工完成。
 ability:
   en: Keep a site running with a Deployment.
   zh-CN: 用 Deployment 让网站一直运行。

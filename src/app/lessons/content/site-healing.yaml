@@ -20,20 +20,20 @@ tasks:
       zh-CN: 你的一个 Pod 马上就要没了。
     wanted:
       en: Two pods answer your visitors again.
-      zh-CN: 重新有两个 Pod 接待访客。
+      zh-CN: 恢复到两个 Pod 接待访客。
     seat:
       take: controller
       events: [kubectl delete pod -l app=site --field-selector spec.nodeName=node-2 --wait=false]
     hints:
       - text:
           en: Create the missing pod once. Then wait until you hear of it.
-          zh-CN: 缺的那个 Pod 只创建一次，然后等它的消息。
+          zh-CN: 缺的 Pod 只需创建一次，然后等通知。
     goal:
       objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
     solution: [{ seat: create }, { seat: wait }]
     learned:
       en: Nobody told you to repair it. You only counted.
-      zh-CN: 没有谁命令你去修，你只是数了数。
+      zh-CN: 没人下令，你只是数了数就补上了。
 
   - title: { en: A bad night, zh-CN: 不太平的一夜 }
     ask:
@@ -48,7 +48,7 @@ tasks:
     hints:
       - text:
           en: Remember what you have asked for, since the news of it comes only when you wait. **Undo** takes a mistake back.
-          zh-CN: 记住自己已经提过的请求，它的消息要等一等才会到。走错了可以**撤销**。
+          zh-CN: 记住自己发过哪些请求，通知要过一会儿才到。做错了可以**撤销**。
     goal:
       seat: { maxMistakes: 0 }
     solution: [{ seat: create }, { seat: create }, { seat: wait }, { seat: wait }, { seat: delete }, { seat: wait }]
@@ -61,13 +61,13 @@ tasks:
   - title: { en: 'Down, and nothing heals', zh-CN: 网站停了，却没人来修 }
     ask:
       en: The real controller is back, and a colleague has been at your site.
-      zh-CN: 真正的控制器回来了，而一位同事动过你的网站。
+      zh-CN: 真正的控制器回来了，不过有同事动过你的网站。
     events:
       - run: kubectl patch deployment site --patch-file change.yaml
         files: [{ name: change.yaml, text: 'spec: {replicas: 0}' }]
     wanted:
       en: Visitors get your words, from at least two pods.
-      zh-CN: 访客重新看到你的话，而且至少有两个 Pod。
+      zh-CN: 访客又能看到欢迎语，而且至少有两个 Pod。
     hints:
       - text:
           en: Look at the Deployment in the view. How many pods does it want?
@@ -87,11 +87,11 @@ tasks:
       - actions: { run: kubectl rollout restart deployment site }
     learned:
       en: Zero pods were wanted, so to Kubernetes nothing was broken.
-      zh-CN: 要求的就是零个 Pod，所以在 Kubernetes 看来什么都没坏。
+      zh-CN: 副本数被改成了零，所以在 Kubernetes 看来一切正常。
 
 debrief:
   en: '**Self-healing** is counting. It restores the desired state, even a wrong one.'
-  zh-CN: '**自愈**靠的就是清点。它恢复的是期望状态，哪怕这个期望是错的。'
+  zh-CN: '**自愈**靠的就是清点数量。它只管恢复期望状态，哪怕期望是错的。'
 ability:
   en: Say what Kubernetes repairs, and what it does not.
   zh-CN: 说出 Kubernetes 会修什么、不会修什么。

@@ -4,7 +4,7 @@ title:
   zh-CN: 你自己的镜像
 about:
   en: Pack your page into an image, and get it to your visitors.
-  zh-CN: 把页面打包成镜像，送到访客面前。
+  zh-CN: 把页面打包成镜像，让访客看到。
 site: page
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: node, section: images }
@@ -35,11 +35,11 @@ tasks:
       zh-CN: "在 `Dockerfile` 里加一行，把 `index.html` 复制到根目录 `/`，`start.sh` 会从那里读取它。\n\n构建当前文件夹（末尾的点）：`$ docker build -t student/site:v0 .`\n\n上传：`$ docker push student/site:v0`"
     wanted:
       en: The registry has `student/site:v0`, with your page in it.
-      zh-CN: 镜像仓库里有 `student/site:v0`，其中带着你的页面。
+      zh-CN: 镜像仓库里有 `student/site:v0`，其中包含你的页面。
     steps:
       - text:
           en: Build it with your page
-          zh-CN: 带上页面构建
+          zh-CN: 构建含页面的镜像
         entries: [1, 2]
       - text:
           en: Push it
@@ -72,7 +72,7 @@ tasks:
       zh-CN: 正式上线
     ask:
       en: Visitors still get the one line. Make `site.yaml` run your image, whose nginx listens on port 80.
-      zh-CN: 访客看到的还是那一句话。修改 `site.yaml`，让它运行你的镜像，其中的 nginx 监听 80 端口。
+      zh-CN: 访客看到的还是那句欢迎语。修改 `site.yaml`，改用你的镜像，其中的 nginx 监听 80 端口。
     view: { name: cluster, without: [lanes] }
     wanted:
       en: Every visitor gets your page.
@@ -86,7 +86,7 @@ tasks:
     hints:
       - text:
           en: 'Two values must change: the Deployment’s `image`, and the port to which the Service sends visitors.'
-          zh-CN: 要改两个值：Deployment 的 `image`，以及 Service 把访客送往的端口。
+          zh-CN: 要改两个值：Deployment 的 `image`，以及 Service 转发的目标端口。
       - text:
           en: 'Write `image: student/site:v0` and `targetPort: 80`, and apply.'
           zh-CN: '写上 `image: student/site:v0` 和 `targetPort: 80`，再应用。'
@@ -103,7 +103,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Service/site: { 'spec.ports[0].targetPort': 80 } } }
     learned:
       en: Your page is live. Some visits failed during the switch, which a later topic mends.
-      zh-CN: 你的页面上线了。切换期间有一些访问失败，后面的主题会解决这个问题。
+      zh-CN: 你的页面上线了。切换期间有部分访问失败，留到后面的主题解决。
 
   - title:
       en: The price goes up
@@ -114,27 +114,27 @@ tasks:
     predict:
       - ask:
           en: You build an image with a new tag, and push it. When do visitors get it?
-          zh-CN: 你构建了一个新标签的镜像，也推送了。访客什么时候能看到？
+          zh-CN: 你用新的镜像标签构建并推送了镜像。访客什么时候能看到？
         options:
           - text:
               en: As soon as it is pushed
               zh-CN: 推送完马上就能看到
             because:
               en: A push goes only to the registry.
-              zh-CN: 推送只到镜像仓库为止。
+              zh-CN: 推送只是把镜像传到仓库。
           - text:
               en: When a pod is next replaced
               zh-CN: 等下一次更换 Pod 的时候
             because:
               en: The new pod would still ask for the old tag.
-              zh-CN: 新 Pod 要的仍然是旧标签。
+              zh-CN: 新 Pod 用的仍是旧镜像标签。
           - text:
               en: Once site.yaml names it
               zh-CN: 改了 site.yaml 以后
             right: true
             because:
               en: Pods run the tag that they ask for.
-              zh-CN: Pod 要哪个标签，就运行哪个。
+              zh-CN: 写哪个镜像标签，就运行哪个。
         experiment:
           actions:
             - &build
@@ -163,7 +163,7 @@ tasks:
         entries: [2]
       - text:
           en: Visitors see it
-          zh-CN: 访客看到了它
+          zh-CN: 访客看到新价格
         entries: [1]
     goal:
       - traffic: { service: site, page: { contains: 10 } }
@@ -172,14 +172,14 @@ tasks:
       - when: { output: { of: 'docker image inspect student/site:v0', contains: PRICE=10 } }
         text:
           en: The nodes already have a `v0`, and keep it. Build with a new tag, such as `v1`.
-          zh-CN: 节点上已经有 `v0`，会继续用旧的。换一个新标签构建，比如 `v1`。
+          zh-CN: 节点上已经有 `v0`，会继续用旧的。换个镜像标签构建，比如 `v1`。
       - when: { objects: { kind: pods, selector: app=site, where: { 'status.containerStatuses[*].state.waiting.reason': { contains: ImagePull } } } }
         text:
           en: The registry does not have the tag that `site.yaml` names. Push it, or correct the name.
-          zh-CN: 镜像仓库里没有 `site.yaml` 写的那个标签。把它推送上去，或者改正名字。
+          zh-CN: 仓库里没有 `site.yaml` 写的那个镜像标签。把它推送上去，或者改正名字。
       - text:
           en: Change the Dockerfile, build with a new tag, push, and name that tag in `site.yaml`.
-          zh-CN: 先改 Dockerfile，用新标签构建并推送，再把这个标签写进 `site.yaml`。
+          zh-CN: 先改 Dockerfile，换个镜像标签构建并推送，再把它写进 `site.yaml`。
       - text:
           en: 'Write `ENV PRICE=10`. Type `$ docker build -t student/site:v1 .` and `$ docker push student/site:v1` and apply `image: student/site:v1`'
           zh-CN: '写上 `ENV PRICE=10`，输入 `$ docker build -t student/site:v1 .` 和 `$ docker push student/site:v1` 最后改成 `image: student/site:v1` 并应用。'
@@ -196,7 +196,7 @@ tasks:
 
 debrief:
   en: 'Build, push and name the tag: that is how a change reaches every node. Each new pod now starts with your page.'
-  zh-CN: 构建、推送、写上标签，改动就这样到达每个节点。现在每个新 Pod 一启动就带着你的页面。
+  zh-CN: 构建、推送、改镜像标签，改动就到了每个节点。现在每个新 Pod 一启动就有你的页面。
 ability:
   en: Build your own image, push it, and run it in a cluster.
   zh-CN: 构建自己的镜像，推送后在集群里运行。

@@ -4,7 +4,7 @@ title:
   zh-CN: 访客去哪儿了
 about:
   en: Win your visitors back from a colleague’s test copy.
-  zh-CN: 把被同事的测试版抢走的访客找回来。
+  zh-CN: 同事的测试版抢走了访客，把他们找回来。
 site: image
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: { name: cluster, layers: [labels], without: [lanes, versions] }
@@ -51,11 +51,11 @@ tasks:
       zh-CN: 测试版抢走了访客
     ask:
       en: 'A colleague’s `draft` has `app: site` too, and you may not touch it. Give your own pods a second label: in `site.yaml`, add `env: prod` to the `labels` under `template`.'
-      zh-CN: '同事的 `draft` 也带着 `app: site`，而你不能动它。给自己的 Pod 再加一个标签：在 `site.yaml` 里，往 `template` 下面的 `labels` 中加上 `env: prod`。'
+      zh-CN: '同事的 `draft` 也带有 `app: site`，但你不能动它。给自己的 Pod 再加一个标签：打开 `site.yaml`，在 `template` 的 `labels` 下面加上 `env: prod`。'
     predict:
       - ask:
           en: A test copy takes some of your visitors. You give your own pods an extra label. Who gets visitors then?
-          zh-CN: 测试版分走了一些访客。你给自己的 Pod 多加一个标签之后，谁会收到访客？
+          zh-CN: 测试版分走了一些访客。你给自己的 Pod 多加一个标签之后，谁会收到请求？
         options:
           - text:
               en: Only your pods
@@ -105,7 +105,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.selector.matchLabels.env: prod, spec.template.metadata.labels.env: prod } } }
     learned:
       en: A changed template means new pods, which can cost a few visits.
-      zh-CN: 模板一变就会换上新 Pod，其间可能丢掉少数访问。
+      zh-CN: 模板一变就会换上新 Pod，其间可能有少数访问失败。
 
   - title:
       en: Win them back
@@ -127,7 +127,7 @@ tasks:
           zh-CN: 删掉的 Pod 还会回来，标签也和原来一样。
       - text:
           en: Which object decides where visitors go, and what does it ask for?
-          zh-CN: 是哪个对象决定访客去哪里？它要求的是什么？
+          zh-CN: 请求发给谁，由哪个对象决定？它要求哪些标签？
       - text:
           en: 'Add `env: prod` under the Service’s `selector` in `site.yaml`, and apply.'
           zh-CN: '在 `site.yaml` 里，往 Service 的 `selector` 下面加上 `env: prod`，再应用。'
@@ -140,11 +140,11 @@ tasks:
       - actions: { run: kubectl delete deployment draft }
     learned:
       en: They are all yours again.
-      zh-CN: 访客又都是你的了。
+      zh-CN: 访客全都回来了。
 
   - title:
       en: Now the testers are lost
-      zh-CN: 这下测试员找不到了
+      zh-CN: 测试员进不去了
     ask:
       en: Your colleague’s testers need a way in. Finish the Service in `preview.yaml`.
       zh-CN: 同事的测试员也需要一个入口。请完成 `preview.yaml` 里的 Service。
@@ -152,10 +152,10 @@ tasks:
       - run: kubectl run blog --image=hashicorp/http-echo:1.0 --labels=app=blog,env=test -- -listen=:80 -text=Blog
         says:
           en: Someone starts testing a blog, too.
-          zh-CN: 又有人开始测试一个博客。
+          zh-CN: 又有人开始测试博客了。
     wanted:
       en: The Service `preview` leads to `draft` alone.
-      zh-CN: Service `preview` 只通向 `draft`。
+      zh-CN: Service `preview` 只指向 `draft`。
     goal:
       - objects: { kind: service, name: preview }
       - output: { of: &reached "kubectl get endpointslices -l kubernetes.io/service-name=preview -o 'jsonpath={..targetRef.name}'", matches: '^draft-\S+$' }
@@ -187,5 +187,5 @@ debrief:
   zh-CN: 只要标签符合，不管 Pod 是谁建的，Service 都会选中。把标签写够，才能只选中自己的。
 ability:
   en: Use labels to decide which pods a Service reaches.
-  zh-CN: 用标签决定 Service 通向哪些 Pod。
+  zh-CN: 用标签决定 Service 指向哪些 Pod。
 docs: /docs/concepts/overview/working-with-objects/labels/

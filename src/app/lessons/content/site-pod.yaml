@@ -20,10 +20,10 @@ tasks:
   - title: { en: A caller in the cluster, zh-CN: 集群里来了访客 }
     ask:
       en: 'Find your site’s IP address, with `kubectl get pods -o wide` or in the view. Then let another pod call it: `$ kubectl exec visitor -- curl IP:5678`'
-      zh-CN: 用 `kubectl get pods -o wide` 或者在视图里找到网站的 IP 地址，再让另一个 Pod 访问它：`$ kubectl exec visitor -- curl IP:5678`
+      zh-CN: 用 `kubectl get pods -o wide` 或者在视图里找到网站的 IP 地址，再从另一个 Pod 访问它：`$ kubectl exec visitor -- curl IP:5678`
     wanted:
       en: '`visitor` gets your words.'
-      zh-CN: '`visitor` 取到你写的话。'
+      zh-CN: '`visitor` 获取到欢迎语。'
     hints:
       - when: { ran: { command: '[ /]IP:' } }
         text:
@@ -48,10 +48,10 @@ tasks:
       en: Any pod can reach another by its IP address.
       zh-CN: Pod 之间靠 IP 地址就能互相访问。
 
-  - title: { en: Make room for a helper, zh-CN: 为帮手腾出位置 }
+  - title: { en: Make room for a helper, zh-CN: 先删掉旧 Pod }
     ask:
       en: 'Your site should get a helper that can check on it. A pod cannot gain a container, so yours has to go first: `$ kubectl delete pod site`'
-      zh-CN: 网站需要一个能随时查看它的帮手。可 Pod 建好后不能再添容器，只能先把它删掉：`$ kubectl delete pod site`
+      zh-CN: 网站需要一个帮手，随时查看运行情况。可 Pod 建好后不能再加容器，只能先删掉：`$ kubectl delete pod site`
     predict:
       - ask:
           en: You delete your pod, which has no Deployment. What does Kubernetes do?
@@ -60,7 +60,7 @@ tasks:
           - text: { en: Restarts it there, zh-CN: 在原地重启它 }
             because:
               en: Only a container can be restarted, and only while its pod exists.
-              zh-CN: 能重启的只有容器，而且它的 Pod 必须还在。
+              zh-CN: 只有容器能重启，前提是它的 Pod 还在。
           - text: { en: Starts a new one, zh-CN: 另外新建一个 }
             because:
               en: That takes a Deployment, and you created only a pod.
@@ -69,14 +69,14 @@ tasks:
             right: true
             because:
               en: No Deployment asks for it.
-              zh-CN: 没有 Deployment 要求它存在。
+              zh-CN: 没有 Deployment 要求保留它。
         experiment:
           actions: [&delete { run: kubectl delete pod site }, { run: sleep 120 }]
           goal: &gone
             objects: { kind: pods, name: site, count: 0 }
     wanted:
       en: The old pod is gone.
-      zh-CN: 旧的 Pod 没有了。
+      zh-CN: 旧 Pod 已删除。
     hints:
       - text:
           en: Type the command in the terminal, and press Enter.
@@ -87,7 +87,7 @@ tasks:
       en: Your site is down. Luckily, you still have its file.
       zh-CN: 网站没了。好在文件还在。
 
-  - title: { en: Bring it back with a helper, zh-CN: 带着帮手回来 }
+  - title: { en: Bring it back with a helper, zh-CN: 加上帮手，重建 Pod }
     ask:
       en: 'In `site.yaml`, add a second container at the end: `- name: helper` with `image: nginx:1.27`. Line it up with the first.'
       zh-CN: '在 `site.yaml` 末尾加上第二个容器：`- name: helper` 和 `image: nginx:1.27`，要和第一个容器对齐。'
@@ -99,11 +99,11 @@ tasks:
       - when: { objects: { kind: pod, name: site, where: { 'spec.containers[1]': { exists: false } } } }
         text:
           en: 'The pod exists again with one container, and cannot gain another. Type `$ kubectl delete pod site` and then apply the file with both.'
-          zh-CN: Pod 又只带着一个容器建好了，而它不能再添容器。先输入 `$ kubectl delete pod site`，再应用写有两个容器的文件。
+          zh-CN: 新建的 Pod 还是只有一个容器，而且没法再加。先输入 `$ kubectl delete pod site`，再应用写有两个容器的文件。
       - when: { objects: { kind: pod, name: site, where: { 'spec.containers[name=helper].env': { exists: true } } } }
         text:
           en: Your words have moved into `helper`. Put `env` back under the first container, type `$ kubectl delete pod site` and apply again.
-          zh-CN: 你的话跑到 `helper` 里去了。把 `env` 放回第一个容器下面，输入 `$ kubectl delete pod site`，再重新应用。
+          zh-CN: 欢迎语跑到 `helper` 里去了。把 `env` 放回第一个容器下面，输入 `$ kubectl delete pod site`，再重新应用。
       - text:
           en: 'Put four spaces before `- name: helper`, and six before `image: nginx:1.27`. With more, the lines would belong to `env`.'
           zh-CN: '`- name: helper` 前面是四个空格，`image: nginx:1.27` 前面是六个。缩进再多，这两行就归到 `env` 下面去了。'
@@ -128,7 +128,7 @@ tasks:
               spec.containers[name=helper]: { name: helper, image: 'nginx:1.27', env: [{ name: ECHO_TEXT, value: Hello }] }
     learned:
       en: It has the old name, but it is a new pod with a new address.
-      zh-CN: 名字虽然没变，它却是一个新 Pod，地址也是新的。
+      zh-CN: 名字没变，但这是一个新 Pod，地址也是新的。
 
   - title: { en: No address needed, zh-CN: 不用再查地址 }
     ask:
@@ -137,12 +137,12 @@ tasks:
     view: *inside
     wanted:
       en: '`helper` gets your words, without using an IP address.'
-      zh-CN: 不用 IP 地址，让 `helper` 取到你写的话。
+      zh-CN: 不用 IP 地址，让 `helper` 获取到欢迎语。
     hints:
       - when: { ran: { command: '-- COMMAND' } }
         text:
           en: COMMAND stands for what `helper` should run. Earlier, you fetched your words with `curl`.
-          zh-CN: COMMAND 代表要让 `helper` 运行的命令。之前你是用 `curl` 取到那句话的。
+          zh-CN: COMMAND 代表要让 `helper` 运行的命令。之前你是用 `curl` 获取欢迎语的。
       - when: { ran: { command: 'visitor .*localhost' } }
         text:
           en: That ran in `visitor`, which has its own localhost. Run it in `helper`.
@@ -150,7 +150,7 @@ tasks:
       - when: { ran: { command: 'helper .*localhost/?$' } }
         text:
           en: Without a port, you call port 80, where `helper` itself answers. Your site listens on 5678.
-          zh-CN: 不写端口就是访问 80 端口，应答的是 `helper` 自己。你的网站监听的是 5678。
+          zh-CN: 不写端口就是访问 80 端口，响应的是 `helper` 自己。你的网站监听的是 5678。
       - text:
           en: Both containers share one address. Which name means “my own address”? The port is still 5678.
           zh-CN: 两个容器共用一个地址。哪个名字表示“我自己的地址”？端口仍然是 5678。
@@ -167,11 +167,11 @@ tasks:
       - actions: { run: 'kubectl exec site -c helper -- curl localhost' }
     learned:
       en: That answer came from the container beside `helper`.
-      zh-CN: 这个应答来自 `helper` 身边的那个容器。
+      zh-CN: 响应的是 `helper` 旁边的那个容器。
 
 debrief:
   en: A pod keeps its containers together. On its own, it does not come back.
-  zh-CN: Pod 让其中的容器待在一起。但单独的 Pod 删掉就不会回来。
+  zh-CN: 同一个 Pod 里的容器总在一起。但单独的 Pod 删了就没了。
 ability:
   en: Run two containers in one pod.
   zh-CN: 在一个 Pod 里运行两个容器。

@@ -4,7 +4,7 @@ title:
   zh-CN: 换上新版本，访问不中断
 about:
   en: Release the second version of your site while visitors use it.
-  zh-CN: 在访客不断访问的同时，发布网站的第二个版本。
+  zh-CN: 在访客源源不断时，发布网站的第二个版本。
 cluster: { nodes: 3 }
 view: { name: cluster, layers: [versions] }
 site: address
@@ -20,17 +20,17 @@ tasks:
     predict:
       - ask:
           en: As a rehearsal, all pods of your site will be replaced, one by one. Each needs three seconds to start. What do visitors notice?
-          zh-CN: 先彩排一次：把网站的 Pod 逐个换掉，每个新 Pod 启动需要三秒。访客会有什么感觉？
+          zh-CN: 先彩排一次：把网站的 Pod 逐个换掉，每个新 Pod 启动需要三秒。访客会受什么影响？
         options:
           - text: { en: Some of their visits fail, zh-CN: 有一部分访问失败 }
             right: true
             because:
               en: In the first try, pods counted as ready before they could answer.
-              zh-CN: 第一次彩排时，Pod 还不能应答，就已经被当作就绪了。
-          - text: { en: 'Nothing, as old pods wait', zh-CN: 没有感觉，旧 Pod 会等 }
+              zh-CN: 第一次彩排时，Pod 还不能响应，就已经被当作就绪了。
+          - text: { en: 'Nothing, as old pods wait', zh-CN: 没有影响，旧 Pod 会等 }
             because:
               en: They wait until a new pod counts as ready, and nothing tests that yet.
-              zh-CN: 旧 Pod 只等到新 Pod 算作就绪为止，而现在还没有任何检查。
+              zh-CN: 新 Pod 一就绪，旧 Pod 就停，而现在没有检查是否真的就绪。
           - text: { en: Some visits take longer, zh-CN: 有一部分访问变慢 }
             because:
               en: A Service neither waits nor tries another pod.
@@ -51,15 +51,15 @@ tasks:
           - not: &pause { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].lifecycle.preStop': { exists: true } } } }
         text:
           en: The probe protects a pod’s start. Without the pause, the last visits to an old pod still fail.
-          zh-CN: 探针保护的是 Pod 启动的那一刻。没有停止前的等待，发给旧 Pod 的最后几次访问还是会失败。
+          zh-CN: 探针只管 Pod 启动的阶段。旧 Pod 停止前不等一等，最后几次访问还是会失败。
       - when: [*pause, { not: *probe }]
         text:
           en: The pause protects a pod’s end. Without the probe, new pods get visits too early.
-          zh-CN: 等待保护的是 Pod 停止的那一刻。没有探针，新 Pod 还是会过早收到访问。
+          zh-CN: 停止前的等待只管旧 Pod。没有探针，新 Pod 还是会过早收到请求。
       - when: [*probe, *pause]
         text:
           en: The pods that have just stopped had no pause yet. The new ones have, so press **Try again**.
-          zh-CN: 刚才停掉的那些 Pod 还没有等待的设置。新的已经有了，点击**再试一次**吧。
+          zh-CN: 刚停掉的 Pod 还没设置停止前的等待。新 Pod 已经有了，点击**再试一次**吧。
       - text:
           en: In `site.yaml`, put both lines below `image`, lined up with it. Apply, and press **Try again**.
           zh-CN: 在 `site.yaml` 里，把这两行写在 `image` 下面，与它对齐。应用之后，点击**再试一次**。
@@ -86,7 +86,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.readinessProbe': *http } } }
     learned:
       en: Not one failed. New pods got visits only once they answered, and old ones answered until no more came.
-      zh-CN: 一次也没有失败。新 Pod 能应答了才收到访问，旧 Pod 则一直应答到不再有访问为止。
+      zh-CN: 一次也没有失败。新 Pod 准备好了才接收请求，旧 Pod 处理完请求才停止。
 
   - title: { en: Make version 2, zh-CN: 制作第二个版本 }
     ask:
@@ -152,12 +152,12 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].image': 'student/site:v2', spec.strategy: { type: Recreate, rollingUpdate: null } } } }
     learned:
       en: 'For a while, both versions answered. Now only the new one does, and nobody was turned away. See the whole page: `open http://203.0.113.2`'
-      zh-CN: 有一阵子，两个版本同时在应答。现在只剩新版本，而且没有一位访客被拒之门外。看看完整的网页：`open http://203.0.113.2`
+      zh-CN: 有一阵子，两个版本同时在响应。现在只剩新版本，而且没有一位访客被拒之门外。看看完整的网页：`open http://203.0.113.2`
 
 debrief:
   en: A rolling update trusts every pod that is ready. A probe and a pause make that safe.
-  zh-CN: 只要 Pod 就绪，滚动更新就信任它。有了探针和停止前的等待，这份信任才靠得住。
+  zh-CN: 滚动更新只看 Pod 是否就绪。有了探针和停止前的等待，更新才稳妥。
 ability:
   en: Release a new version without a failed visit.
-  zh-CN: 发布新版本，而不让一次访问失败。
+  zh-CN: 发布新版本，且访问不中断。
 docs: /docs/concepts/workloads/controllers/deployment/

@@ -34,10 +34,10 @@ tasks:
   - title: { en: Nobody can find your site, zh-CN: 谁也找不到你的网站 }
     ask:
       en: '`site.yaml` now ends with a **NodePort** Service, which opens a port on every node. Replace each `TODO`, apply it, and visit node-1: `open http://172.18.0.2:{{port}}`'
-      zh-CN: '`site.yaml` 末尾多了一个 **NodePort** 类型的 Service，它会在每个节点上开一个端口。把每个 `TODO` 换掉，应用之后访问 node-1：`open http://172.18.0.2:{{port}}`'
+      zh-CN: '`site.yaml` 末尾多了一个 **NodePort** 类型的 Service，它会在每个节点上开一个端口。填好所有 `TODO`，应用之后访问 node-1：`open http://172.18.0.2:{{port}}`'
     wanted:
       en: Your words are in the browser, without a tunnel.
-      zh-CN: 不用隧道，浏览器里也能看到你写的话。
+      zh-CN: 不用隧道，也能在浏览器里看到欢迎语。
     hints:
       - when: { not: &leads { connects: { from: run=visitor, to: site, port: 80, reaches: app=site } } }
         text:
@@ -51,7 +51,7 @@ tasks:
           en: After you have applied the file, click the address in the task.
           zh-CN: 应用文件之后，点击任务里的地址。
     steps:
-      - text: { en: The Service reaches your pods, zh-CN: Service 通向你的 Pod }
+      - text: { en: The Service reaches your pods, zh-CN: Service 指向你的 Pod }
         entries: [1, 2]
       - text: { en: Visit it, zh-CN: 访问网站 }
         entries: [3]
@@ -85,7 +85,7 @@ tasks:
       zh-CN: Pod `visitor` 以前访问的 IP 地址已经不存在了。找一个不会变的地址，填在 ADDRESS 处：`$ kubectl exec visitor -- curl ADDRESS`
     wanted:
       en: '`visitor` gets your words, without using any IP address.'
-      zh-CN: 不用任何 IP 地址，让 `visitor` 取到你写的话。
+      zh-CN: 不用任何 IP 地址，让 `visitor` 获取到欢迎语。
     hints:
       - when: { ran: { command: 'curl ADDRESS' } }
         text:
@@ -94,7 +94,7 @@ tasks:
       - when: { ran: { command: 'site:(5678|3\d{4})' } }
         text:
           en: The Service’s name goes with its `port`. `targetPort` belongs to the pods, and `nodePort` to the nodes.
-          zh-CN: Service 的名字要配它的 `port`。`targetPort` 是 Pod 上的，`nodePort` 是节点上的。
+          zh-CN: 用 Service 的名字访问，要用 `port`。`targetPort` 是 Pod 的端口，`nodePort` 是节点的。
       - text:
           en: Inside the cluster, a Service’s name is an address. Callers use its `port`, and not its `targetPort`.
           zh-CN: 在集群内部，Service 的名字就是地址。要访问的是它的 `port`，而不是 `targetPort`。
@@ -121,12 +121,12 @@ tasks:
     predict:
       - ask:
           en: You change the words in the Deployment. What happens to its pods?
-          zh-CN: 你修改了 Deployment 里的那句话。它的 Pod 会怎样？
+          zh-CN: 你修改了 Deployment 里的欢迎语。它的 Pod 会怎样？
         options:
-          - text: { en: They get the new words, zh-CN: 直接换上新的话 }
+          - text: { en: They get the new words, zh-CN: 原地更新欢迎语 }
             because:
               en: A running pod’s settings cannot change.
-              zh-CN: 运行中的 Pod，设置是改不了的。
+              zh-CN: Pod 运行后，这项设置就改不了了。
           - text: { en: New pods replace them, zh-CN: 被新的 Pod 取代 }
             right: true
             because:
@@ -135,7 +135,7 @@ tasks:
           - text: { en: They stay as they are, zh-CN: 保持原样不变 }
             because:
               en: They no longer match the template, so the Deployment acts.
-              zh-CN: 它们和模板不一致了，Deployment 就会出手。
+              zh-CN: Pod 和模板不一致，Deployment 就会替换。
         experiment:
           actions: &change
             apply: site.yaml
@@ -146,11 +146,11 @@ tasks:
               objects: { kind: pods, selector: app=site, where: { 'spec.containers[0].env[name=ECHO_TEXT].value': { not: '{{words}}', matches: '\S' } }, every: true }
     wanted:
       en: Every visitor gets new words.
-      zh-CN: 每位访客都看到新的话。
+      zh-CN: 每位访客都看到新欢迎语。
     hints:
       - text:
           en: Your words are in the Deployment in `site.yaml`, after `value:`. Change them, and apply the file.
-          zh-CN: 你的话在 `site.yaml` 的 Deployment 里，`value:` 的后面。改好之后应用文件。
+          zh-CN: 欢迎语在 `site.yaml` 里 Deployment 的 `value:` 后面。改好之后应用文件。
     goal:
       - *changed
       - traffic: { service: site, page: { matches: '\S' } }
@@ -164,7 +164,7 @@ tasks:
       - actions: { apply: site.yaml }
     learned:
       en: The Service found the new pods by their label. A few visits failed on the way, which a later topic mends.
-      zh-CN: Service 按标签找到了新的 Pod。中途有几次访问失败，后面的主题会解决它。
+      zh-CN: Service 按标签找到了新 Pod。中途有几次访问失败，留到后面的主题解决。
 
 debrief:
   en: Pods come and go. A Service finds them by their label, and its address stays.

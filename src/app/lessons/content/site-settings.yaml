@@ -53,7 +53,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].envFrom': [{ configMapRef: { name: prices } }] } } }
     learned:
       en: Each visit now gets the ConfigMap’s price, not the image’s.
-      zh-CN: 现在每次访问看到的都是 ConfigMap 里的价格，而不是镜像里的。
+      zh-CN: 现在访客看到的都是 ConfigMap 里的价格，而不是镜像里的。
 
   - title:
       en: Business is good
@@ -71,7 +71,7 @@ tasks:
         entries: [1]
       - text:
           en: Visitors see it
-          zh-CN: 访客看到了它
+          zh-CN: 访客看到新价格
         entries: [2, 3]
     goal:
       - &stored { objects: { kind: configmap, name: site, where: { data.PRICE: '20' } } }
@@ -175,7 +175,7 @@ tasks:
       - actions: { apply: site.yaml }
     learned:
       en: Each visit gets 20 again.
-      zh-CN: 每次访问看到的又都是 20 了。
+      zh-CN: 访客看到的又都是 20 了。
 
 debrief:
   en: Settings live outside the image. A container reads its variables once, when it starts.

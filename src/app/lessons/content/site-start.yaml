@@ -4,7 +4,7 @@ title:
   zh-CN: 启动你的网站
 about:
   en: Put your own words in a pod, and see them in the browser.
-  zh-CN: 把你自己的话放进 Pod，再到浏览器里看到它。
+  zh-CN: 把你的欢迎语放进 Pod，再用浏览器看看。
 site: none
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: flow
@@ -28,17 +28,17 @@ files:
                 value: {{words}}
 
 tasks:
-  - title: { en: What will your site say?, zh-CN: 你的网站要说什么？ }
+  - title: { en: What will your site say?, zh-CN: 给网站写句欢迎语 }
     ask:
       en: This site is yours for the whole course. Write its name or motto after `value:`, in the last line. Then apply the file.
-      zh-CN: 这个网站会陪你学完整门课。在最后一行的 `value:` 后面写上它的名字或口号，然后应用文件。
+      zh-CN: 这个网站会陪你学完整门课。在最后一行的 `value:` 后写句欢迎语，如站名或口号，再应用文件。
     wanted:
       en: A pod runs with your words.
-      zh-CN: 有一个 Pod 带着你的话运行起来。
+      zh-CN: 带有欢迎语的 Pod 运行起来。
     hints:
       - text:
           en: 'Keep the space after `value:`. If your words have a colon, or are only a number, put them in quotes: `value: "Open: 9 to 5"`.'
-          zh-CN: '`value:` 后面的空格要保留。如果你的话里有英文冒号，或者只是一个数字，请加上英文引号：`value: "Open: 9 to 5"`。'
+          zh-CN: '`value:` 后面的空格要保留。如果欢迎语里有英文冒号，或者是纯数字，请加上英文引号：`value: "Open: 9 to 5"`。'
     goal:
       objects: { kind: pod, name: site, where: { 'spec.containers[0].env[name=ECHO_TEXT].value': { matches: '\S' }, status.phase: Running } }
     solution:
@@ -51,15 +51,15 @@ tasks:
       - actions: { apply: site.yaml, replace: [{ from: 'name: site', to: 'name: my-shop' }] }
     learned:
       en: Apply runs **kubectl**. The **API server** stored your pod, and the **scheduler** picked a node. There the **kubelet** fetched the packed program, its **image**, and started it.
-      zh-CN: '应用按钮运行的是 **kubectl**。**API 服务器**存下了你的 Pod，**调度器**挑了一个节点。那里的 **kubelet** 取来打包好的程序，也就是**镜像**，把它启动了。'
+      zh-CN: '“应用”按钮运行的是 **kubectl**。**API 服务器**存下你的 Pod，**调度器**挑选节点，节点上的 **kubelet** 再下载并启动打包好的程序，也就是**镜像**。'
 
-  - title: { en: Where does it listen?, zh-CN: 它在哪里等访客？ }
+  - title: { en: Where does it listen?, zh-CN: 网站在哪里等访客？ }
     ask:
       en: 'A server waits for visitors at a number, its **port**. Ask the cluster with kubectl what yours has printed: `kubectl logs site`'
-      zh-CN: 服务器守在一个编号上等访客，这个编号叫**端口**。用 kubectl 问问集群，你的网站打印了什么：`kubectl logs site`
+      zh-CN: 服务器接待访客的入口有个编号，叫**端口**。用 kubectl 看看你的网站打印了什么：`kubectl logs site`
     wanted:
       en: Enter your site’s port.
-      zh-CN: 填上你的网站的端口。
+      zh-CN: 填上网站的端口。
     hints:
       - text:
           en: The port is the number after the last colon.
@@ -72,7 +72,7 @@ tasks:
       en: What a program prints is its **log**.
       zh-CN: 程序打印的内容叫**日志**。
 
-  - title: { en: Be its first visitor, zh-CN: 做它的第一位访客 }
+  - title: { en: Be its first visitor, zh-CN: 当第一位访客 }
     ask:
       en: |-
         Open a tunnel from your computer, with that number in place of PORT:
@@ -89,7 +89,7 @@ tasks:
     view: cluster
     wanted:
       en: Your words are in the browser.
-      zh-CN: 浏览器里出现你写的话。
+      zh-CN: 浏览器显示你的欢迎语。
     hints:
       - when: { ran: { command: ':PORT' } }
         text:
@@ -101,7 +101,7 @@ tasks:
           zh-CN: 还没有隧道把 8080 端口连到网站的端口。先打开隧道，再访问一次。
       - text:
           en: 'The command keeps running while the tunnel is open. If it has the wrong port, press Stop below it.'
-          zh-CN: 隧道开着时，命令会一直运行。端口写错了，就点击它下面的“停止”。
+          zh-CN: 隧道开着时，命令会一直运行。端口写错了，就点击命令下方的“停止”。
       - text:
           en: Type `$ kubectl port-forward site 8080:5678` and then click the address.
           zh-CN: 输入 `$ kubectl port-forward site 8080:5678`，再点击上面的地址。
@@ -125,7 +125,7 @@ tasks:
 
 debrief:
   en: A **manifest**, written in **YAML**, says what you want. Kubernetes finds a node and runs it.
-  zh-CN: 你用 **YAML** 写一份**清单**，说明想要什么。Kubernetes 就找一个节点把它运行起来。
+  zh-CN: 你用 **YAML** 写一份**清单**，说明要运行什么。Kubernetes 会找个节点来运行。
 ability:
   en: Start a pod, and read its log.
   zh-CN: 启动一个 Pod，并查看它的日志。

@@ -1,7 +1,7 @@
 id: site-uploads
 title:
   en: Uploads that stay
-  zh-CN: 留得住的上传文件
+  zh-CN: 保住上传的文件
 about:
   en: Keep your visitors’ uploads when a pod is replaced.
   zh-CN: Pod 换了，访客上传的文件也不丢。
@@ -82,7 +82,7 @@ tasks:
   - title: { en: Where is Ann’s review?, zh-CN: Ann 的评价去哪了 }
     ask:
       en: Your site has a new part, `uploads`. Inside its pod, `ls` lists a folder.
-      zh-CN: 你的网站多了一个部分：`uploads`。在它的 Pod 里，`ls` 能列出目录中的文件。
+      zh-CN: 你的网站多了一个模块：`uploads`。在它的 Pod 里，用 `ls` 能列出目录中的文件。
     events:
       - run: kubectl exec deployment/uploads -- sh -c 'echo Lovely > /uploads/ann'
         says: { en: Ann uploads a review., zh-CN: 顾客 Ann 上传了一条评价。 }
@@ -149,7 +149,7 @@ tasks:
       en: The cluster made a disk for your claim.
       zh-CN: 集群按你的 PVC 创建了一块磁盘。
 
-  - title: { en: Prove it, zh-CN: 证明给自己看 }
+  - title: { en: Prove it, zh-CN: 亲手验证一下 }
     ask:
       en: 'Upload your own review: `$ kubectl exec deployment/uploads -- sh -c ''echo Five stars > /uploads/review''`'
       zh-CN: '自己写一条评价上传：`$ kubectl exec deployment/uploads -- sh -c ''echo Five stars > /uploads/review''`'
@@ -182,11 +182,11 @@ tasks:
       - actions: [*upload, *read]
     learned:
       en: The pod is new, and your words are still there.
-      zh-CN: Pod 是新的，你写的话还在。
+      zh-CN: Pod 是新的，你的评价还在。
 
 debrief:
   en: Pods come and go. A claim’s disk stays.
-  zh-CN: Pod 来了又去。PVC 的磁盘一直都在。
+  zh-CN: Pod 换来换去。PVC 的磁盘一直都在。
 ability:
   en: Keep files beyond a pod.
   zh-CN: 让文件不随 Pod 消失。
