@@ -103,7 +103,7 @@ stops:
       zh-CN: Linux 命名空间
     text:
       en: What keeps them apart, then? With **Linux namespaces**, the kernel gives each container its own files, and its own list of running programs, or **processes**, numbered by **PID**. We ask [the site’s helper, shell](#sandbox-container:name=shell), for its list, with `ps`.
-      zh-CN: 那靠什么把它们隔开呢？内核用 **Linux 命名空间**让每个容器都有自己的文件，也有自己的**进程**（运行中的程序）列表，编号叫 **PID**。我们用 `ps` 命令看看[网站的辅助容器 shell](#sandbox-container:name=shell) 的列表。
+      zh-CN: 那靠什么把它们隔开呢？内核用 **Linux 命名空间**让每个容器都有自己的文件，也有自己的**进程**（运行中的程序）列表，编号叫 **PID**。我们用 `ps` 命令看看[网站的帮手 shell](#sandbox-container:name=shell) 的列表。
     aside:
       en: The containers of a pod share one network namespace, which is why they have one IP address. A small helper process, `pause`, holds it open.
       zh-CN: 同一个 Pod 里的容器共用一个网络命名空间，所以只有一个 IP 地址。这个命名空间由辅助进程 `pause` 持有。

@@ -119,7 +119,7 @@ stops:
     poll:
       question:
         en: Suppose site leaves its 3 CPUs idle. Can medium (2) join it?
-        zh-CN: 假设 site 预留的 3 个 CPU 都闲着。那里放得下要 2 个的 medium 吗？
+        zh-CN: 假设 site 预留的 3 个 CPU 都闲着。medium 要 2 个，这个节点放得下吗？
       options:
         - { en: 'Yes, the CPUs are unused', zh-CN: 放得下，CPU 都闲着 }
         - { en: 'Yes, with just 1 CPU', zh-CN: 放得下，但只分到 1 个 CPU }

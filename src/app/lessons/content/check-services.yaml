@@ -38,7 +38,7 @@ tasks:
   - title: { en: A blog without an address, zh-CN: 博客还没有地址 }
     ask:
       en: The blog’s pods listen on port 80. Replace each `TODO` in `blog.yaml`.
-      zh-CN: 博客的 Pod 监听 80 端口。请把 `blog.yaml` 里的每个 `TODO` 换掉。
+      zh-CN: 博客的 Pod 监听 80 端口。请填好 `blog.yaml` 里的所有 `TODO`。
     wanted:
       en: Other pods reach the blog at `http://$NAME:$PORT`.
       zh-CN: 别的 Pod 能通过 `http://$NAME:$PORT` 访问博客。

@@ -190,7 +190,7 @@ tasks:
       - actions: { run: kubectl scale deployment site --replicas=6 }
     learned:
       en: Once Kubernetes had noticed, two nodes served everyone.
-      zh-CN: 'Kubernetes 发现故障之后，剩下的两个节点接待了每一位访客。'
+      zh-CN: 'Kubernetes 发现故障之后，剩下的两个节点处理了全部访问。'
 
   - title: { en: Midnight, zh-CN: 午夜 }
     ask:

@@ -65,7 +65,7 @@ tasks:
       zh-CN: 换成你的页面
     ask:
       en: "Add a line of your own to `index.html`, such as `<p>Open late</p>`.\n\nCopy it in: `$ docker cp index.html try:/usr/share/nginx/html/`\n\nLook again: `open http://localhost:8080`"
-      zh-CN: "在 `index.html` 里加一行你自己的话，比如 `<p>营业到深夜</p>`。\n\n复制进去：`$ docker cp index.html try:/usr/share/nginx/html/`\n\n再看一看：`open http://localhost:8080`"
+      zh-CN: "在 `index.html` 里随意加一行内容，比如 `<p>营业到深夜</p>`。\n\n复制进去：`$ docker cp index.html try:/usr/share/nginx/html/`\n\n再看一看：`open http://localhost:8080`"
     wanted:
       en: Port 8080 shows your page, with your new line.
       zh-CN: 8080 端口显示你的页面，其中有你新加的一行。

@@ -101,14 +101,14 @@ tasks:
       - actions: { apply: site.yaml, set: { ConfigMap/site: { data.PRICE: 20 } } }
     learned:
       en: No build was needed. Topic 12 saves the visits that new pods can cost.
-      zh-CN: 不用构建了。换 Pod 时可能丢掉访问，这个问题到主题 12 再解决。
+      zh-CN: 这次不用构建镜像。换 Pod 时可能有访问失败，主题 12 会解决它。
 
   - title:
       en: A visitor complains
       zh-CN: 有访客投诉
     ask:
       en: Watch to the end, and then find the wrong price.
-      zh-CN: 先看完事情的经过，再找出不对的价格。
+      zh-CN: 先看完事情的经过，再查查哪里的价格不对。
     predict:
       - ask:
           en: For a minute, the ConfigMap says 999 by mistake, and one container restarts. What do visitors see afterwards?
