@@ -92,10 +92,7 @@ const HEALING: Selection = {
       scene: { ...ONLY_NODES, ...ringed('default/$POD(site@node-2)'), layers: ['names'] },
     },
     3: {
-      says: text(
-        'It counts two pods where three are wanted, and creates the one on node-2.',
-        '它数出要三个、只有两个，于是新建了 node-2 上的那个。',
-      ),
+      says: text('It has created a new pod on node-2, so there are three again.', '它在 node-2 上新建了一个 Pod，又凑齐了三个。'),
       subject: ['newPods', 'kube-controller-manager'],
       scene: PLAIN_CLUSTER,
       seat: {

@@ -89,11 +89,13 @@ const CRASH: Selection = {
         'ImagePullBackOff: there is no site:v33, so the container cannot start.',
         'ImagePullBackOff：没有 site:v33 这个镜像，容器起不来。',
       ),
+      subject: [],
       scene: ONLY_NODES,
     },
     3: {
       name: text('We correct the name', '把名字改对'),
       says: text('Now the program starts, but exits with an error, again and again.', '程序能启动了，却一次又一次报错退出。'),
+      subject: [],
       scene: ONLY_NODES,
     },
     4: {
@@ -120,7 +122,7 @@ const STORAGE: Selection = {
     opening: { scene: { layers: ['claims'] } },
     1: {
       poll: vote(
-        text('The pod is replaced on the same node. Where is Ann’s review?', 'Pod 在同一个节点上被替换，Ann 的评价在哪里？'),
+        text('The review is in an emptyDir. We replace the pod. Where is it then?', '评价存在 emptyDir 里。替换 Pod 之后，它在哪里？'),
         [text('Still on the node', '还在节点上'), text('An emptyDir is deleted with its pod.', 'emptyDir 会随 Pod 一起删除。')],
         [text('Gone for good', '彻底没了')],
         [text('In the image', '在镜像里'), text('A running container never writes to its image.', '运行中的容器不会改动镜像。')],
@@ -134,15 +136,17 @@ const STORAGE: Selection = {
     2: { name: text('We ask for a disk, with a claim', '用 PVC 申请一块磁盘'), subject: [], scene: ONLY_NODES },
     3: {
       name: text('A new pod uses the claim', '新 Pod 用上这个 PVC'),
-      says: text('The claim gets a disk, where the site now saves its reviews.', 'PVC 得到了磁盘，网站从此把评价存在上面。'),
+      says: text('The claim gets a disk, and Ann writes her review again.', 'PVC 得到了磁盘，Ann 重新写下评价。'),
       scene: ONLY_NODES,
     },
     4: {
       poll: 'none',
       name: text('We move the site to node-2', '把网站搬到 node-2'),
-      says: text('The new pod names the same claim, and so gets the same disk.', '新 Pod 引用同一个 PVC，拿到的还是那块磁盘。'),
-      subject: ['volume'],
-      scene: ONLY_NODES,
+      says: text(
+        'Visits fail until the new pod has the disk. Then Ann’s stars are back.',
+        '新 Pod 拿到磁盘之前访问会失败，之后 Ann 的星星又回来了。',
+      ),
+      subject: ['visitorWindow'],
     },
   },
 };

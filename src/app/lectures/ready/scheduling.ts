@@ -23,8 +23,8 @@ const AFFINITY: Selection = {
     4: {
       poll: vote(
         text(
-          'We ask for four copies of site, which must avoid each other. How many run?',
-          '要求 site 运行四个副本，而它们必须互相避开。能运行几个？',
+          'Anti-affinity: no two copies on one node. We ask for four. How many run?',
+          '反亲和性：两个副本不能同在一个节点。要四个，能运行几个？',
         ),
         [
           text('All four', '四个都能'),
@@ -51,10 +51,10 @@ const SPREAD: Selection = {
     },
     5: {
       poll: vote(
-        text('We scale down to two copies. Does the rule keep the zones even?', '缩容到两个副本，约束还能让可用区保持均衡吗？'),
-        [text('Yes, at once', '能，立刻均衡'), text('A scale-down does not read the rule.', '缩容时并不看这条约束。')],
-        [text('Yes, after a while', '能，过一会儿'), text('No pod is moved to even the zones out.', '不会为了均衡去挪动 Pod。')],
-        [text('Not always', '不一定')],
+        text('We scale down to two copies. What does the spread rule do?', '缩容到两个副本，分布约束会做什么？'),
+        [text('It picks which go', '决定删哪两个'), text('A scale-down does not read the rule.', '缩容时并不看这条约束。')],
+        [text('It moves one later', '事后挪动一个'), text('No pod is moved to even the zones out.', '不会为了均衡去挪动 Pod。')],
+        [text('It plays no part', '不起作用')],
       ),
       says: text('A scale-down ignores the rule. Here it empties zone-b.', '缩容不看约束，这次把 zone-b 删空了。'),
       subject: ['nodes//node-3'],
@@ -107,10 +107,7 @@ const PREEMPTION: Selection = {
       scene: BOARD,
     },
     4: {
-      says: text(
-        'The scheduler deletes batch, and the copy takes its node: preemption.',
-        '调度器删除 batch，把节点让给新副本，这就是抢占。',
-      ),
+      says: text('The scheduler deletes batch to make room for the copy: preemption.', '调度器删除 batch，给新副本腾出位置，这就是抢占。'),
     },
   },
 };

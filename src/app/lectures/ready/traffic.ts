@@ -20,7 +20,7 @@ const LABELS: Selection = {
       name: text('We change the label of draft to app=debug', '把 draft 的标签改成 app=debug'),
       says: text('draft still runs, but the Service no longer selects it.', 'draft 还在运行，但 Service 不再选中它。'),
       goal: { objects: { kind: 'pod', name: 'draft', where: { 'metadata.labels.app': 'debug', 'status.phase': 'Running' } } },
-      subject: ['pods/default/draft'],
+      subject: ['pods/default/site'],
       scene: LABEL_LIST,
     },
   },
@@ -32,7 +32,7 @@ const NAMES: Selection = {
   changes: {
     2: {
       name: text('The pod client asks DNS for the name site', 'Pod client 向 DNS 查询 site 这个名字'),
-      says: text('DNS looks the name up, and answers with an address: 10.96.0.80.', 'DNS 查到这个名字，回答了一个地址：10.96.0.80。'),
+      says: text('DNS answers with the address of the Service site: 10.96.0.80.', 'DNS 回答的是 Service site 的地址：10.96.0.80。'),
       subject: ['pods/default/client'],
       scene: { output: undefined, layers: [], without: ['namespaces', 'services'] },
     },
@@ -86,7 +86,10 @@ const INGRESS: Selection = {
       scene: ONLY_NODES,
     },
     4: {
-      question: text('A visitor asks for another host, news.test. Who answers?', '访客请求的是另一个域名 news.test，谁来响应？'),
+      question: text(
+        'Our rules name the host site.test. Who answers a visit to news.test?',
+        '规则里写的域名是 site.test。访问 news.test，谁来响应？',
+      ),
       subject: [CONTROLLER],
       scene: ONLY_NODES,
     },
