@@ -341,7 +341,9 @@ export function choose(option: number): void {
 export async function giveAnswer(answer: string): Promise<void> {
   const task = taskOf(useLesson.getState());
   record({ answer, firstAnswer: currentRecord().firstAnswer ?? answer });
-  useLesson.setState({ wrongAnswer: undefined });
+  // While a story plays, nothing else would replace the verdict on the previous answer.
+  const { feedback } = useLesson.getState();
+  useLesson.setState({ wrongAnswer: undefined, feedback: feedback?.unmet?.now.code === 'otherAnswer' ? undefined : feedback });
   rules?.forget();
   await check(false);
 
