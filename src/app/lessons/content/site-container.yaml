@@ -17,7 +17,7 @@ files:
     text: |
       <meta charset="utf-8">
       <h1>{{words}}</h1>
-      <p>Today: $PRICE</p>
+      <p>¥ $PRICE</p>
 
 setup:
   - run: docker pull nginx:1.27
@@ -81,7 +81,7 @@ tasks:
     goal:
       - &served { output: { of: 'curl -s localhost:8080', contains: $PRICE } }
       - not: &unchanged
-          output: { of: 'curl -s localhost:8080', matches: &template '^<meta charset="utf-8">\n<h1>.*</h1>\n<p>Today: \$PRICE</p>\s*$' }
+          output: { of: 'curl -s localhost:8080', matches: &template '^<meta charset="utf-8">\n<h1>.*</h1>\n<p>¥ \$PRICE</p>\s*$' }
       - any:
           - - visited: { url: ':8080', page: { contains: $PRICE } }
             - not: { visited: { url: ':8080', page: { matches: *template } } }

@@ -1,5 +1,7 @@
 // The built-in rounds of the seats. They hold no answers: the real parts judge every move.
+import type { Language } from '#lib/base/languages.ts';
 import { CSI_DRIVER } from '#lib/kubernetes/storage-drivers.ts';
+import { SAMPLE_WORDS } from '#app/lessons/site/site.ts';
 import { commandLineOf } from '#app/state/command-line.ts';
 import { configOf } from '#app/state/config.ts';
 import type { UserInput, WorldConfig } from '#protocol/index.ts';
@@ -30,7 +32,7 @@ function apply(name: string, ...objects: readonly object[]): UserInput {
   return { type: 'kubectl', args: ['apply', '-f', name], files: [{ name, text }] };
 }
 
-const SITE: Container = { name: 'site', image: 'hashicorp/http-echo:1.0', env: [{ name: 'ECHO_TEXT', value: 'The noodle bar' }] };
+const SITE: Container = { name: 'site', image: 'hashicorp/http-echo:1.0', env: [{ name: 'ECHO_TEXT', value: SAMPLE_WORDS.en }] };
 
 /** A Service for the site's pods, and its visitors. */
 function entrance(name: string): readonly UserInput[] {
@@ -132,10 +134,28 @@ const ROUNDS: Readonly<Record<RoundName, Round>> = {
   ),
 };
 
-/** Returns a round's cluster, the inputs that prepare it, and the input that begins the round. */
-export function roundOf(name: RoundName): { readonly config: WorldConfig; readonly setup: readonly UserInput[]; readonly take: UserInput } {
+function withWordsIn(language: Language, input: UserInput): UserInput {
+  if (input.type !== 'kubectl' || !input.files) return input;
+
+  const files = input.files.map((file) => ({ ...file, text: file.text.replaceAll(SAMPLE_WORDS.en, SAMPLE_WORDS[language]) }));
+  return { ...input, files };
+}
+
+interface RoundStart {
+  readonly config: WorldConfig;
+  /** The inputs that prepare the cluster. */
+  readonly setup: readonly UserInput[];
+  /** The input that begins the round. */
+  readonly take: UserInput;
+}
+
+/** `language` is that of the site's page. */
+export function roundOf(name: RoundName, language: Language = 'en'): RoundStart {
   const { nodes, setup, parts, events } = ROUNDS[name];
   const standard = configOf(nodes.length);
   const config = { ...standard, nodes: standard.nodes.map((node, index) => ({ ...node, ...nodes[index] })) };
-  return { config, setup, take: { type: 'seat', action: { type: 'take', parts, events, round: name } } };
+
+  const translated = (inputs: readonly UserInput[]): readonly UserInput[] => inputs.map((input) => withWordsIn(language, input));
+  const take: UserInput = { type: 'seat', action: { type: 'take', parts, events: translated(events), round: name } };
+  return { config, setup: translated(setup), take };
 }

@@ -11,6 +11,7 @@ import { useWorld, world } from '#app/state/store.ts';
 import { showView } from '#app/state/views.ts';
 import { isQuiet } from '#protocol/index.ts';
 import { notify } from '../kit/notices.ts';
+import { usePreferences } from '../kit/preferences.ts';
 import { closeInspector, showTab } from './layout.ts';
 
 /** The cluster that was open before the first of several rounds. */
@@ -39,7 +40,7 @@ export async function openRound(asked: string): Promise<OpenOutcome> {
   closeInspector();
   leaveScheduling();
 
-  const { config, setup, take } = roundOf(name);
+  const { config, setup, take } = roundOf(name, usePreferences.getState().language);
   const outcome = await createCluster(config, { origin: 'new', name: i18next.t(`round.${name}`, { ns: 'seats' }) });
   if (outcome !== 'opened') return outcome;
 

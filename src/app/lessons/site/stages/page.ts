@@ -8,7 +8,7 @@ export const page: Stage = {
       name: PAGE,
       text: `<meta charset="utf-8">
 <h1>{{words}}</h1>
-<p>Today: $PRICE</p>
+<p>¥ $PRICE</p>
 `,
     },
   ],
