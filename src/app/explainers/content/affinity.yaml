@@ -156,7 +156,7 @@ stops:
       zh-CN: 你的网站要加一个数据库，它需要快速磁盘。每个[节点](nodes//*)都用**标签**写明自己的磁盘类型，Pod 则用 **nodeSelector** 列出必须具备的标签。看看[数据库](#decision-pod)去了哪里。
     aside:
       en: You could also write the node’s name into the pod, as `nodeName`. That bypasses the scheduler, and no other node can ever take its place.
-      zh-CN: 也可以用 `nodeName` 直接把节点名写进 Pod。这样就绕过了调度器，也没有别的节点能顶替它了。
+      zh-CN: 也可以用 `nodeName` 直接把节点名写进 Pod。这样就绕过了调度器，也不能再改用别的节点。
     keywords: [ nodeSelector, nodeName, didn't match Pod's node affinity/selector, 定向调度 ]
     label: nodeSelector
     do:
@@ -180,14 +180,14 @@ stops:
         lines: 'nodeName: node-2'
         says:
           en: The scheduler is never asked, so db starts on node-2 even while the scheduler is stopped.
-          zh-CN: 这条路根本不经过调度器：即使停掉调度器，db 照样在 node-2 上启动。
+          zh-CN: 这种写法根本不经过调度器：即使停掉调度器，db 照样在 node-2 上启动。
         goal:
           objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 }, count: 1 }
 
   - name: { en: A rule or a wish, zh-CN: 必需还是偏好 }
     text:
       en: '**Node affinity** is a richer selector, which can be **required** or only **preferred**. [Your site’s search](#decision-pod) asks for `disk=nvme`, which [no node](nodes//*) has. Try it both ways.'
-      zh-CN: '**节点亲和性**是加强版的 nodeSelector，可以是**必需**的（硬性），也可以只是**偏好**（软性）。[网站的搜索服务](#decision-pod)想要 `disk=nvme`，而[哪个节点](nodes//*)都没有。两种写法都试试。'
+      zh-CN: '**节点亲和性**是加强版的 nodeSelector，可以是**必需**的（硬性），也可以只是**偏好**（软性）。[网站的搜索服务](#decision-pod)想要 `disk=nvme`，而[所有节点](nodes//*)都没有。两种写法都试试。'
     aside:
       en: Both field names end in “IgnoredDuringExecution”, because a running pod stays even if the labels change.
       zh-CN: 两个长字段名都以 IgnoredDuringExecution 结尾，意思是 Pod 运行之后，标签再变也不管了。
@@ -252,7 +252,7 @@ stops:
   - name: { en: Apart, zh-CN: 彼此分开 }
     text:
       en: The copies of your site should not fail together. So they have a **pod anti-affinity** against their own label, which keeps them on [different nodes](nodes//*). We remove `search` and `api`, and you ask for more copies than there are nodes.
-      zh-CN: 网站的几个副本不该一起出故障，所以它们针对自己的标签设置了 **Pod 反亲和性**，好分到[不同的节点](nodes//*)上。我们先撤掉 `search` 和 `api`，然后你要求的副本比节点还多。
+      zh-CN: 网站的几个副本不该一起出故障，所以它们针对自己的标签设置了 **Pod 反亲和性**，好分到[不同的节点](nodes//*)上。我们先撤掉 `search` 和 `api`，再让副本数超过节点数。
     keywords: [ podAntiAffinity, didn't match pod anti-affinity rules ]
     poll:
       question:
@@ -303,7 +303,7 @@ stops:
     subject: [podToPlace]
     says:
       en: Each node takes one copy. The fourth stays Pending, although there is room.
-      zh-CN: 每个节点各得一个副本。资源虽然还够，第四个却一直 Pending。
+      zh-CN: 每个节点分到一个副本。资源虽然还够，第四个却一直 Pending。
     goal:
       objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: anti-affinity } }, count: 1 }
     measures:
@@ -311,7 +311,7 @@ stops:
       waiting: { output: 'kubectl get deployment site -o jsonpath={.status.unavailableReplicas}' }
     results:
       - seen: { waiting: { min: 1 } }
-        says: { en: 'Each node takes one, which leaves $SEEN(waiting|pod|pods) Pending.', zh-CN: 每个节点各得一个，剩下 $SEEN(waiting) 个一直 Pending。 }
+        says: { en: 'Each node takes one, which leaves $SEEN(waiting|pod|pods) Pending.', zh-CN: 每个节点分到一个，剩下 $SEEN(waiting) 个一直 Pending。 }
       - seen: { ready: { min: 4 } }
         says: { en: 'All $SEEN(ready) run, because a preference lets them share a node.', zh-CN: $SEEN(ready) 个都在运行，因为偏好规则允许它们挤一挤。 }
       - says: { en: 'Each of the $SEEN(ready) pods has a node of its own.', zh-CN: $SEEN(ready) 个 Pod 各占一个节点。 }
@@ -319,7 +319,7 @@ stops:
   - name: { en: Two wishes, zh-CN: 两个偏好 }
     text:
       en: Preferences can conflict. [Your site’s cache](#decision-pod) would like the SSD of [node-2](nodes//node-2), and the low price of [node-3](nodes//node-3). Each preference has a **weight** from 1 to 100. The best node gets full [points](#decision-score), and the others a share, so only the ratio of the weights matters.
-      zh-CN: 偏好之间可能互相冲突。[网站的缓存](#decision-pod)既想要 [node-2](nodes//node-2) 的 SSD，又想要 [node-3](nodes//node-3) 的低价。每条偏好有一个 1 到 100 的**权重**。最合意的节点得[满分](#decision-score)，其余按比例得分，所以起作用的只是权重之比。
+      zh-CN: 偏好之间可能互相冲突。[网站的缓存](#decision-pod)既想要 [node-2](nodes//node-2) 的 SSD，又想要 [node-3](nodes//node-3) 的低价。每条偏好有一个 1 到 100 的**权重**。最符合的节点得[满分](#decision-score)，其余按比例得分，所以起作用的只是权重之比。
     keywords: [ weight, 权重 ]
     knobs:
       - { name: ssd, label: { en: The weight of an SSD, zh-CN: SSD 的权重 }, min: 10, max: 100, step: 10, start: 80 }
@@ -343,7 +343,7 @@ stops:
       ssd: { output: 'kubectl get pod cache -o jsonpath={..weight}', match: '^\d+' }
     results:
       - seen: { ssd: $KNOB(cheap) }
-        says: { en: 'The weights tie, so other scores or chance decide: $SEEN(node).', zh-CN: 权重打平，只能看其他得分或随机决定，结果是 $SEEN(node)。 }
+        says: { en: 'The weights tie, so other scores or chance decide: $SEEN(node).', zh-CN: 权重相同，只能看其他得分或随机决定，结果是 $SEEN(node)。 }
       - seen: { node: node-2 }
         says: { en: 'At $KNOB(ssd) to $KNOB(cheap), the pod goes to node-2, which has the SSD.', zh-CN: 权重为 $KNOB(ssd) 比 $KNOB(cheap)，Pod 去了有 SSD 的 node-2。 }
       - says: { en: 'At $KNOB(ssd) to $KNOB(cheap), the pod goes to the cheap $SEEN(node).', zh-CN: 权重为 $KNOB(ssd) 比 $KNOB(cheap)，Pod 去了便宜的 $SEEN(node)。 }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [kube-apiserver 的作用, 认证、鉴权和准入控制的区别, 什么是准入控制器, spec 和 status 的区别, 资源对象的 YAML 由哪几部分组成, API 访问的安全机制]
 answer:
   en: It checks who is asking, whether they may, and whether the request makes sense, and then stores the result. The API server offers every object at a URL, as a REST API, and a write passes authentication, authorization and admission control, which may change or refuse it, before it reaches etcd. Other components carry it out afterwards.
-  zh-CN: 先查是谁在问、有没有权限、内容是否合理，再把结果存下来。API 服务器提供 REST API，每个对象都有自己的 URL；写请求要通过身份认证、鉴权和准入控制，可能被修改或拒绝，最后才存入 etcd。真正的执行由其他组件随后完成。
+  zh-CN: 先查请求来自谁、有没有权限、内容是否合理，再把结果存下来。API 服务器提供 REST API，每个对象都有自己的 URL；写请求要通过身份认证、鉴权和准入控制，可能被修改或拒绝，最后才存入 etcd。真正的执行由其他组件随后完成。
 
 cluster: { nodes: 1 }
 setup:
@@ -38,7 +38,7 @@ stops:
   - name: { en: Who are you?, zh-CN: 你是谁？ }
     text:
       en: Whoever controls this API controls the cluster, so a request must pass several checks. The first is **authentication**, in which a certificate or a token proves who is calling. We try to delete `web` with [a made-up token](#api-sender). [Authenticate](#api-phase-Authenticate) does not recognise it and answers [401 Unauthorized](#api-status), so the other checks never see the request.
-      zh-CN: 掌握了这个 API 就掌握了集群，所以请求要过好几关。第一关是**身份认证**：用证书或令牌证明你是谁。我们拿[一个编造的令牌](#api-sender)去删除 `web`。[认证](#api-phase-Authenticate)阶段不认识它，返回 [401 Unauthorized](#api-status)，后面的关卡根本见不到这个请求。
+      zh-CN: 掌握了这个 API 就掌握了集群，所以请求要过好几关。第一关是**身份认证**：用证书或令牌证明你是谁。我们拿[一个编造的令牌](#api-sender)去删除 `web`。[认证](#api-phase-Authenticate)阶段认不出它，返回 [401 Unauthorized](#api-status)，请求根本到不了后面的关卡。
     keywords: ['401', Unauthorized, You must be logged in to the server, 认证方式]
     do:
       - request: { method: DELETE, url: *web, token: made-up }
@@ -94,7 +94,7 @@ stops:
     subject: [sentBody]
     says:
       en: Field validation, drawn here as part of Admit, refuses −1 replicas with 422.
-      zh-CN: 副本数为 −1 通不过字段校验（视图中归入准入阶段），返回 422。
+      zh-CN: 副本数 −1 通不过字段校验（视图中归入准入阶段），返回 422。
     goal: [{ request: { method: PATCH, url: /deployments/web } }, *unchanged]
     choices:
       - label: { en: A missing namespace, zh-CN: 命名空间不存在 }
@@ -112,11 +112,11 @@ stops:
       en: Finally we send a good request, for three pods instead of one. It passes every check, and [is stored](#api-phase-Store) in etcd, the cluster’s database. The API server answers at once, so [the spec](#json-spec) says 3 while [the status](#json-status) still says 1. Other components notice the change, and start the pods afterwards.
       zh-CN: 最后发一个正确的请求，把 Pod 从一个增加到三个。它通过了所有检查，[存入](#api-phase-Store)集群的数据库 etcd。API 服务器随即响应，所以 [spec](#json-spec) 里已经是 3，[status](#json-status) 里却还是 1。其他组件发现变化之后，才会去启动 Pod。
     poll:
-      question: { en: We ask for three pods. When does the API server answer?, zh-CN: 要求三个 Pod，API 服务器什么时候响应？ }
+      question: { en: We ask for three pods. When does the API server answer?, zh-CN: 增加到三个 Pod，API 服务器什么时候响应？ }
       options:
         - { en: When they are running, zh-CN: Pod 都运行之后 }
         - { en: When they have nodes, zh-CN: Pod 分到节点之后 }
-        - { en: When the 3 is stored, zh-CN: 修改存下之后 }
+        - { en: When the 3 is stored, zh-CN: 修改保存之后 }
       right: 2
       whyNot:
         - en: The API server does not wait for the pods. Other components start them after it has answered.
@@ -129,7 +129,7 @@ stops:
     subject: [field:spec, field:status]
     says:
       en: 200 OK means that the change is stored, not that the pods are running.
-      zh-CN: 200 OK 只表示修改已经存下，不表示 Pod 已经运行。
+      zh-CN: 200 OK 只表示修改已经保存，不表示 Pod 已经运行。
     goal:
       objects: { kind: deployment, name: web, where: { spec.replicas: 3, status.readyReplicas: 3 } }
 
@@ -143,7 +143,7 @@ quiz:
   stop: 4
   ask:
     en: Developers may create pods, but only with images from the company’s registry. Which stage can enforce the rule about images?
-    zh-CN: 开发人员可以创建 Pod，但只能用公司仓库里的镜像。哪个阶段能落实对镜像的限制？
+    zh-CN: 开发人员可以创建 Pod，但只能用公司仓库里的镜像。哪个阶段能执行对镜像的限制？
   options:
     - text: { en: Authorization, zh-CN: 鉴权 }
       because: { en: 'It sees the user, the verb and the resource, but not the pod’s fields.', zh-CN: 它只看用户、操作和资源，不看 Pod 的字段。 }

@@ -9,7 +9,7 @@ wordings:
   zh-CN: [HPA 的工作原理, Pod 如何自动扩容和缩容, HPA 的副本数计算公式, HPA 为什么显示 unknown, 负载降了为什么还不缩容]
 answer:
   en: It measures how busy the copies of a program are, and adds or removes some to keep that near a target. Every 15 seconds, the HorizontalPodAutoscaler (HPA) sets the replicas to the current number × the measured value ÷ the target, rounded up and within its bounds, usually with CPU use from metrics-server. By default it scales up promptly, but waits five minutes to scale down.
-  zh-CN: 它测量程序有多忙，再增减运行的份数，让忙碌程度接近目标。HorizontalPodAutoscaler（HPA）每 15 秒计算一次：期望副本数 = 当前副本数 × 测量值 ÷ 目标值，向上取整，且不超出设定的范围，最常用的指标是 metrics-server 提供的 CPU 用量。默认情况下扩容立即进行，缩容则要等五分钟。
+  zh-CN: 它测量程序有多忙，再增减副本数，让忙碌程度接近目标。HorizontalPodAutoscaler（HPA）每 15 秒计算一次：期望副本数 = 当前副本数 × 测量值 ÷ 目标值，向上取整，且不超出设定的范围，最常用的指标是 metrics-server 提供的 CPU 用量。默认情况下扩容立即进行，缩容则要等五分钟。
 
 cluster: { nodes: 2 }
 
@@ -76,7 +76,7 @@ stops:
       zh-CN: 一个服务器
     note:
       en: 'This server does some computing for every request. We run one replica behind a Service. Its CPU request is 500 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.'
-      zh-CN: 这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。它的 CPU 请求是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。
+      zh-CN: 这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。其 CPU 请求值是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。
     do:
       - apply: busy-server.yaml
     view: &plain { name: cluster, layers: [cpu-use], without: [lanes] }
@@ -93,7 +93,7 @@ stops:
       zh-CN: 设定目标
     text:
       en: Your site is quiet at night and crowded at noon, so no fixed number of pods is right. We add [an autoscaler](#cluster-actor) that aims for 50% CPU. That is a share of the **CPU request**, the amount reserved for [each pod](pods/default/web-*), which we set to half a core. See what happens without one.
-      zh-CN: 你的网站夜里冷清，中午拥挤，副本数定成多少都不合适。所以我们加上[自动扩缩器](#cluster-actor)，目标是 50% 的 CPU 利用率。这个百分比的基准是 **CPU 请求值**，即为[每个 Pod](pods/default/web-*) 预留的量，我们设的是半个核。也看看不设它会怎样。
+      zh-CN: 你的网站夜里冷清，中午拥挤，副本数定成多少都不合适。所以我们加上[自动扩缩器](#cluster-actor)，目标是 50% 的 CPU 利用率。这个百分比的基准是 **CPU 请求值**，即为[每个 Pod](pods/default/web-*) 预留的量，我们设的是半个核。再看看不设会怎样。
     keywords: [HPA, FailedGetResourceMetric, missing request for cpu, unknown, 弹性伸缩, 水平伸缩]
     label: { en: With a CPU request, zh-CN: 有 CPU 请求值 }
     note:
@@ -177,7 +177,7 @@ stops:
       zh-CN: 扩容
     text:
       en: When the reading arrives, the autoscaler works out how many pods would bring the average down to the target. [Its calculation](#cluster-actor) is pods × use ÷ target, rounded up, and never above `maxReplicas`. It writes that number into [the Deployment](deployments.apps/default/web), which gets [more pods](newPods). A reading within a tenth of the target changes nothing.
-      zh-CN: 新读数一到，自动扩缩器就计算：要几个 Pod 才能把平均值降到目标？[算式](#cluster-actor)是 Pod 数 × 利用率 ÷ 目标值，向上取整，且不超过 `maxReplicas`。它只把结果写进 [Deployment](deployments.apps/default/web)，由后者增加 [Pod](newPods)。读数偏离目标不超过一成时，则不做调整。
+      zh-CN: 新读数一到，自动扩缩器就计算：要几个 Pod 才能把利用率降到目标？[算式](#cluster-actor)是 Pod 数 × 利用率 ÷ 目标值，向上取整，且不超过 `maxReplicas`。它只把结果写进 [Deployment](deployments.apps/default/web)，由后者增加 [Pod](newPods)。读数偏离目标不超过一成时，则不做调整。
     keywords: [desiredReplicas, algorithm, maxReplicas, 算法]
     label: { en: Target 50%, zh-CN: 目标 50% }
     note:
@@ -199,7 +199,7 @@ stops:
         - en: Two pods would each be at 60%, which is still above the target of 50%.
           zh-CN: 两个 Pod 分担的话，每个是 60%，仍然高于 50% 的目标。
         - en: Eight is only the upper limit. The autoscaler adds just enough pods to bring the average down to the target.
-          zh-CN: 八个只是上限。自动扩缩器只增加够用的 Pod，让平均值降到目标就行。
+          zh-CN: 八个只是上限。只要平均值能降到目标，自动扩缩器就不会多加 Pod。
     until: launch
     play: [wait_metrics, autoscale, launch]
     view: &cluster { name: cluster, layers: [cpu-use] }
@@ -232,11 +232,11 @@ stops:
       zh-CN: 分担负载
     text:
       en: With the target of 50%, [three pods](pods/default/web-*) now share the visitors. Their average [falls to about 40%](#lanes). [The same calculation](#cluster-actor) still gives three, so the number holds. Adding pods is called **horizontal** scaling. Separate add-ons resize pods (the Vertical Pod Autoscaler) or add nodes (the Cluster Autoscaler).
-      zh-CN: 目标为 50% 时，[三个 Pod](pods/default/web-*) 分担了访问，平均利用率[降到 40% 左右](#lanes)。[再算一次](#cluster-actor)仍然是三个，副本数就此稳定。这种增减 Pod 个数的做法叫**水平**扩缩。要自动调大单个 Pod 或增加节点，得另装 VPA 或 Cluster Autoscaler。
+      zh-CN: 目标为 50% 时，[三个 Pod](pods/default/web-*) 分担了请求，平均利用率[降到 40% 左右](#lanes)。[再算一次](#cluster-actor)仍然是三个，副本数就此稳定。这种增减 Pod 个数的做法叫**水平**扩缩。要自动调大单个 Pod 或增加节点，得另装 VPA 或 Cluster Autoscaler。
     keywords: [VPA, Cluster Autoscaler, horizontal, vertical, 垂直扩缩]
     note:
       en: As more pods share the requests, the average falls to about the target or below, as the chart below the machines shows.
-      zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，机器下方的图表也能看出来。
+      zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，从机器下方的图表也能看出。
     play: [visitorsAnswered]
     view: *cluster
     cause: measure
@@ -253,7 +253,7 @@ stops:
       zh-CN: 负载消失
     note:
       en: The requests have stopped. The autoscaler still has its last measurement, which will soon fall to zero.
-      zh-CN: 请求已经停止。自动扩缩器手里还是上一次的测量值，很快就会降到零。
+      zh-CN: 请求已经停止。自动扩缩器的读数还是上次的测量值，很快就会降到零。
     do:
       - visitors: { service: web, rate: 0 }
     until: visitorsStop
@@ -272,11 +272,11 @@ stops:
       zh-CN: 高峰过后
     text:
       en: Finally the visitors leave. A short lull should not cost us pods that are needed again a moment later, so [the autoscaler](#lanes) goes by its highest result of the last five minutes, the **stabilisation window**. We let that time pass, and only then are we back at [one pod](pods/default/web-*), our `minReplicas`.
-      zh-CN: 最后，访客都走了。为了不因短暂的低谷删掉马上又要用的 Pod，[自动扩缩器](#lanes)会取最近五分钟里最高的计算结果，这段时间叫**稳定窗口**。等它过去，才缩回[一个 Pod](pods/default/web-*)，也就是我们设的 `minReplicas`。
+      zh-CN: 最后，访客都走了。为避免负载刚回落就删掉马上又要用的 Pod，[自动扩缩器](#lanes)会取最近五分钟里最高的计算结果，这段时间叫**稳定窗口**。等它过去，才缩回[一个 Pod](pods/default/web-*)，也就是我们设的 `minReplicas`。
     keywords: [stabilizationWindowSeconds, cooldown, flapping, 冷却时间]
     note:
       en: The visitors leave. The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.
-      zh-CN: 自动扩缩器采用最近五分钟内最高的建议值，以免负载刚一回落就删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。
+      zh-CN: 自动扩缩器采用最近五分钟内最高的计算结果，以免负载刚一回落就删掉马上又要用的 Pod。注意时钟会向前跳，之后副本数回到 1。扩容要快，因为过载会影响用户；缩容可以慢，因为多等一会儿只是多花点钱。
     poll:
       question:
         en: The visitors are gone. When are the extra pods removed?
@@ -309,7 +309,7 @@ stops:
       zh-CN: 自己定负载
     text:
       en: Each visitor a second costs about 12% of one pod’s CPU request. A lower target keeps more in reserve, and costs more [pods](pods/default/web-*). A pod cannot use more than its CPU limit, so a large peak takes [several rounds](#lanes), and meanwhile requests may fail. Scaling on response time instead needs **custom metrics** from another add-on, which are not simulated here.
-      zh-CN: 每秒多一个访客，大约要多用单个 Pod 的 CPU 请求值的 12%。目标定得越低，余量越大，需要的 [Pod](pods/default/web-*) 也越多。Pod 最多只能用到 CPU 限制值，所以大的高峰要[分几轮](#lanes)才能扩够，其间可能有请求失败。如果想按响应时间扩缩，就需要由其他附加组件提供**自定义指标**，这里没有模拟。
+      zh-CN: 每秒多一个访客，多用的 CPU 约为单个 Pod 请求值的 12%。目标定得越低，余量越大，需要的 [Pod](pods/default/web-*) 也越多。Pod 最多只能用到 CPU 限制值，所以流量大增时要[分几轮](#lanes)扩容，其间可能有请求失败。如果想按响应时间扩缩，就需要由其他插件提供**自定义指标**，这里没有模拟。
     knobs:
       - { name: visitors, label: { en: Visitors a second, zh-CN: 每秒的访客数 }, min: 4, max: 24, step: 4, start: 16 }
       - { name: target, label: { en: CPU target, zh-CN: CPU 目标值 }, min: 30, max: 90, step: 10, unit: '%', start: 50 }
@@ -351,7 +351,7 @@ quiz:
     - text: { en: Three, zh-CN: 三个 }
       because: { en: 'Use is measured against the request, not the limit.', zh-CN: 利用率的基准是请求值，不是限制值。 }
     - text: { en: Five, zh-CN: 五个 }
-      because: { en: 'It works out the whole number, instead of adding one at a time.', zh-CN: 它直接算出所需的数量，而不是一次加一个。 }
+      because: { en: 'It works out the whole number, instead of adding one at a time.', zh-CN: HPA 直接算出所需的数量，不是一次加一个。 }
     - text: { en: Six, zh-CN: 六个 }
       right: true
       because: { en: '180m is 90% of the request, and 4 × 90% ÷ 60% is 6.', zh-CN: 180m 是请求值的 90%，4 × 90% ÷ 60% = 6。 }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [cgroup 的作用和原理, 容器的资源限制是怎么实现的, CPU 限流是什么, 容器内存超了会怎样, CPU 的单位 m 是什么意思]
 answer:
   en: Nothing does, until you set a limit, which Linux then enforces. The container runtime writes each container’s limits into its control group (cgroup), with which the kernel measures and limits a group of processes. At its CPU limit a container is throttled, but if it needs more than its memory limit it is killed, and shows OOMKilled.
-  zh-CN: 默认什么也不拦，设了上限之后才由 Linux 来执行。容器运行时把每个容器的限制值写进它的控制组（cgroup），内核靠它统计并限制一组进程使用的资源。CPU 达到限制值，容器只会被限流；内存超出限制值，容器会被杀死，显示 OOMKilled。
+  zh-CN: 默认没有限制，设置之后才由 Linux 负责执行。容器运行时把每个容器的限制值写进它的控制组（cgroup），内核靠它统计并限制一组进程使用的资源。CPU 达到限制值，容器只会被限流；内存超出限制值，容器会被杀死，显示 OOMKilled。
 
 cluster: { nodes: 1 }
 files:
@@ -125,7 +125,7 @@ stops:
     lines: 'resources: {limits: {cpu: $KNOB(cpu)m}}'
     says:
       en: The four loops share 0.5 CPU. They are slower, but alive.
-      zh-CN: 四个循环分用 0.5 个 CPU，变慢了，但都还活着。
+      zh-CN: 四个循环合用 0.5 个 CPU，变慢了，但仍在运行。
     goal:
       output: { of: ssh node-1 top -bn1, matches: 'R +50\.0 .*stress' }
     measures:
@@ -134,7 +134,7 @@ stops:
     results:
       - seen: { waits: 0 }
         says: { en: 'It uses $SEEN(used)% of one CPU, and never has to wait.', zh-CN: 它用了一个 CPU 的 $SEEN(used)%，从来不用等待。 }
-      - says: { en: 'It wants $KNOB(loops)00% of one CPU, and is throttled to $SEEN(used)%.', zh-CN: 它想用一个 CPU 的 $KNOB(loops)00%，被限流在 $SEEN(used)%。 }
+      - says: { en: 'It wants $KNOB(loops)00% of one CPU, and is throttled to $SEEN(used)%.', zh-CN: 它想用一个 CPU 的 $KNOB(loops)00%，被限制在 $SEEN(used)%。 }
 
   - name: { en: A limit is a file, zh-CN: 限制值就是一个文件 }
     text:
@@ -206,7 +206,7 @@ stops:
   - name: { en: Two limits at once, zh-CN: 同时设置两种限制 }
     text:
       en: Each limit is a ceiling of its own, which the program does not feel until it gets there. [This cgroup](pods/default/both) allows two and a half CPUs and 200 MiB. At first, its program stays below both red lines. Make it greedier. A cgroup can also limit disk I/O, the rate of reading and writing, which is not simulated here.
-      zh-CN: 两种限制各管各的，没碰到上限，程序就感觉不到。[这个 cgroup](pods/default/both) 允许使用两个半 CPU 和 200 MiB 内存。一开始，程序的两项用量都在红线以下。试着加大它的胃口。cgroup 还能限制磁盘 I/O，也就是读写的速率，这里没有模拟。
+      zh-CN: 两种限制各管各的，没到限制值，程序就不受影响。[这个 cgroup](pods/default/both) 允许使用两个半 CPU 和 200 MiB 内存。一开始，程序的两项用量都在红线以下。试着加大它的用量。cgroup 还能限制磁盘 I/O，也就是读写的速率，这里没有模拟。
     knobs:
       - { name: workers, label: { en: Endless loops, zh-CN: 死循环的个数 }, min: 1, max: 4, start: 1 }
       - { name: appetite, label: { en: The program needs, zh-CN: 程序需要的内存 }, min: 60, max: 300, step: 60, unit: MiB, start: 60 }
@@ -234,7 +234,7 @@ stops:
         says: { en: '$KNOB(appetite) MiB is over the memory limit, so the kernel killed it.', zh-CN: $KNOB(appetite) MiB 超过了内存限制值，它被内核杀死了。 }
       - seen: { waits: 0 }
         says: { en: 'It is below both limits, and runs at full speed.', zh-CN: 两项用量都没到限制值，它全速运行。 }
-      - says: { en: 'It wants $KNOB(workers) CPUs and is throttled, but it lives.', zh-CN: 它想用 $KNOB(workers) 个 CPU，被限流了，但还活着。 }
+      - says: { en: 'It wants $KNOB(workers) CPUs and is throttled, but it lives.', zh-CN: 它想用 $KNOB(workers) 个 CPU，被限流了，但仍在运行。 }
     turn:
       ask: { en: 'hold over 150 MiB and get throttled, but not killed.', zh-CN: 占用 150 MiB 以上的内存，让它被限流，但不被杀死。 }
       seen: { waits: { min: 1 }, bytes: { min: 157286400 } }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [如何用 kubeadm 部署集群, kubeadm init 做了什么, 节点如何加入集群, 新装的节点为什么是 NotReady, 安装前为什么要关闭 swap, minikube、kind 和 kubeadm 的区别, 如何搭建一个集群]
 answer:
   en: You install a few programs on each machine, make the first one the manager, and let the others join it. Each gets a container runtime, the kubelet and kubeadm; then come `kubeadm init` for the control plane, a network plugin, and `kubeadm join`. For learning, minikube and kind do all this on your own computer.
-  zh-CN: 先在每台机器上装好几个程序，让第一台负责管理，再让其他机器加入。要装的是容器运行时、kubelet 和 kubeadm，之后依次是用 `kubeadm init` 启动控制平面、安装网络插件、执行 `kubeadm join`。如果只是学习，minikube 和 kind 可以在自己的电脑上代劳这一切。
+  zh-CN: 先在每台机器上装好几个程序，让第一台负责管理，再让其他机器加入。要装的是容器运行时、kubelet 和 kubeadm，之后依次是用 `kubeadm init` 启动控制平面、安装网络插件、执行 `kubeadm join`。如果只是学习，minikube 和 kind 能在你的电脑上完成这些步骤。
 
 cluster:
   nodes: [{ name: cp-1 }, { name: node-1 }, { name: node-2 }]
@@ -19,7 +19,7 @@ stops:
   - name: { en: Three bare machines, zh-CN: 三台空机器 }
     text:
       en: You have [three Linux machines](#zone-workers), and want them to work as one. Each has a container runtime, the **kubelet**, which runs pods, and the set-up tool **kubeadm**, and IP forwarding is on. Watch us ask them with kubectl. [Nobody answers](#chapter-output), because there is [no control plane](#zone-control-plane) to manage them yet.
-      zh-CN: 你有[三台 Linux 机器](#zone-workers)，想让它们协同工作。每台都装好了容器运行时、负责运行 Pod 的 **kubelet**，以及搭建工具 **kubeadm**，也开启了 IP 转发。用 kubectl 问一问看：[得不到应答](#chapter-output)，因为负责管理的[控制平面还不存在](#zone-control-plane)。
+      zh-CN: 你有[三台 Linux 机器](#zone-workers)，想让它们协同工作。每台都装好了容器运行时、负责运行 Pod 的 **kubelet**，以及搭建工具 **kubeadm**，也开启了 IP 转发。运行 kubectl 试试：[得不到响应](#chapter-output)，因为负责管理的[控制平面还不存在](#zone-control-plane)。
     keywords: [kubeadm, 安装, 搭建]
     do:
       - run: kubectl get nodes
@@ -28,7 +28,7 @@ stops:
     subject: [output]
     says:
       en: Without a control plane there is no cluster, and kubectl has nobody to talk to.
-      zh-CN: 没有控制平面就没有集群，kubectl 也无处可连。
+      zh-CN: 没有控制平面就没有集群，kubectl 自然连不上。
     goal:
       ran: { command: get nodes, exitCode: 1 }
 
@@ -38,7 +38,7 @@ stops:
       zh-CN: 我们在 [cp-1](nodes//cp-1) 上关闭 swap，运行 `kubeadm init`。它生成证书，再把四份 Pod 清单写进 kubelet 监视的目录。这种**静态 Pod** 不需要 API 服务器，[控制平面](#zone-control-plane)正是这样从无到有启动的。cp-1 成了第一个节点，但还没有就绪。
     keywords: [kubeadm init, static pod, /etc/kubernetes/manifests, 静态 Pod]
     poll:
-      question: { en: There is no API server yet. What will start the first one?, zh-CN: 现在还没有 API 服务器，第一个由谁来启动？ }
+      question: { en: There is no API server yet. What will start the first one?, zh-CN: 现在还没有 API 服务器，该由谁来启动它？ }
       options:
         - { en: The kubelet, zh-CN: kubelet }
         - { en: The scheduler, zh-CN: 调度器 }
@@ -67,7 +67,7 @@ stops:
   - name: { en: The pod network, zh-CN: Pod 网络 }
     text:
       en: Kubernetes leaves the pods’ addresses to a **network plugin**, and kubeadm installs none. Until there is one, the node is NotReady, and even the cluster’s DNS pods wait. We apply Flannel, after relaxing SELinux so that it may write its files. With [the plugin](cni/cp-1) in place, [cp-1](nodes//cp-1) reports that it is Ready.
-      zh-CN: Pod 的地址由**网络插件**分配，而 kubeadm 并不附带任何一种。装上之前，节点一直是 NotReady，连集群的 DNS Pod 也只能等着。我们先放宽 SELinux，好让插件写入自己的文件，再安装 Flannel。有了[插件](cni/cp-1)，[cp-1](nodes//cp-1) 随即上报自己已经就绪。
+      zh-CN: Pod 的地址由**网络插件**分配，而 kubeadm 并不自带这种插件。装上之前，节点一直是 NotReady，连集群的 DNS Pod 也只能等着。我们先放宽 SELinux，好让插件写入自己的文件，再安装 Flannel。有了[插件](cni/cp-1)，[cp-1](nodes//cp-1) 随即上报自己已经就绪。
     keywords: [cni plugin not initialized, NetworkPluginNotReady]
     do:
       - run: ssh cp-1 setenforce 0
@@ -86,7 +86,7 @@ stops:
   - name: { en: A worker joins, zh-CN: 工作节点加入 }
     text:
       en: A worker must reach the API server, so we open port 6443 on cp-1, and prepare [node-1](nodes//node-1) as before. The `kubeadm join` command, which init has printed, holds a short-lived **token**, which lets the worker in, and a hash, by which it recognises the right cluster. Its kubelet receives a certificate, and registers the node.
-      zh-CN: 工作节点必须连得上 API 服务器，所以我们在 cp-1 上开放 6443 端口，并照样准备好 [node-1](nodes//node-1)。init 打印出的 `kubeadm join` 命令里有一个短期有效的**令牌**，用来获准加入；还有一个哈希值，用来确认没有连错集群。随后它的 kubelet 领到证书，注册为节点。
+      zh-CN: 工作节点必须连得上 API 服务器，所以我们在 cp-1 上开放 6443 端口，并同样准备好 [node-1](nodes//node-1)。init 打印出的 `kubeadm join` 命令里有一个短期有效的**令牌**，是加入的凭证；还有一个哈希值，用来确认没有连错集群。随后 node-1 的 kubelet 领到证书，注册为节点。
     keywords: [kubeadm join, bootstrap token, discovery-token-ca-cert-hash, '6443']
     do:
       - run: ssh cp-1 firewall-cmd --add-port=6443/tcp
@@ -135,7 +135,7 @@ stops:
       firewall: { output: ssh node-2 systemctl is-active firewalld }
     results:
       - seen: { status: null }
-        says: { en: 'Swap stops the kubelet, so node-2 never registers.', zh-CN: swap 让 kubelet 无法启动，node-2 始终没有注册。 }
+        says: { en: 'Swap stops the kubelet, so node-2 never registers.', zh-CN: swap 导致 kubelet 无法启动，node-2 始终没有注册。 }
       - seen: { status: NotReady }
         says: { en: 'node-2 has joined, but SELinux stops the network plugin, so it is NotReady.', zh-CN: node-2 加入了，但网络插件被 SELinux 拦住，所以是 NotReady。 }
       - seen: { firewall: active }
@@ -189,6 +189,6 @@ quiz:
       right: true
       because: { en: 'kubeadm installs none, and a node is not Ready without one.', zh-CN: kubeadm 不会安装它，而没有它节点就不会就绪。 }
     - text: { en: A running API server, zh-CN: 正在运行的 API 服务器 }
-      because: { en: It has just answered kubectl., zh-CN: 它刚刚还应答了 kubectl。 }
+      because: { en: It has just answered kubectl., zh-CN: 它刚刚还响应了 kubectl。 }
 lesson: cluster-setup
 docs: /docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/

@@ -21,7 +21,7 @@ files:
   - name: index.html
     text: |
       <h1>Hello from my site</h1>
-      <p>Today: $PRICE</p>
+      <p>¥ $PRICE</p>
   - name: start.sh
     text: |
       envsubst '$PRICE' < /index.html > /usr/share/nginx/html/index.html
@@ -100,7 +100,7 @@ stops:
       en: The value is copied as a container starts. Visitors now get 12.
       zh-CN: 容器启动时读取了这个值，访客看到的是 12。
     goal:
-      traffic: { service: site, page: { contains: 'Today: 12' } }
+      traffic: { service: site, page: { contains: '¥ 12' } }
 
   - name: { en: As files, zh-CN: 作为文件 }
     text:

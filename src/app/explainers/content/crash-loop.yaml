@@ -19,7 +19,7 @@ files:
     text: |
       <meta charset="utf-8">
       <h1>Hello from my site</h1>
-      <p>Today: $PRICE</p>
+      <p>¥ $PRICE</p>
   - name: start.sh
     text: |
       if [ -z "$PRICE" ]; then echo "PRICE is not set"; exit 1; fi

@@ -46,7 +46,7 @@ stops:
     subject: [newPods]
     says:
       en: Two commands made two pods, but the number two is stored nowhere.
-      zh-CN: 两条命令得到两个 Pod，但“两个”这个目标没有存在任何地方。
+      zh-CN: 两条命令得到两个 Pod，但“两个”这个目标并没有保存下来。
     goal:
       objects: { kind: pods, count: 2, where: { status.phase: Running } }
 
@@ -116,7 +116,7 @@ stops:
   - name: { en: Safe to repeat, zh-CN: 可以反复执行 }
     text:
       en: A step assumes where you start, but a declaration does not. Someone scales [the Deployment](deployments.apps/default/web) by hand, and we submit our unchanged file again. `kubectl create` means “add this”, while `kubectl apply` means “match this”. Apply is **idempotent**, giving the same result however often you run it. Compare [their answers](#chapter-output).
-      zh-CN: 步骤依赖起点，声明则不然。有人手动改了 [Deployment](deployments.apps/default/web) 的副本数，我们把原文件再提交一次。`kubectl create` 表示“新建一个”，`kubectl apply` 表示“以文件为准”。apply 是**幂等**的，执行多少次结果都一样。比较一下[两者的输出](#chapter-output)。
+      zh-CN: 步骤要看初始状态，声明不用。有人手动改了 [Deployment](deployments.apps/default/web) 的副本数，我们把原文件再提交一次。`kubectl create` 表示“新建一个”，`kubectl apply` 表示“以文件为准”。apply 是**幂等**的，执行多少次结果都一样。比较一下[两者的输出](#chapter-output)。
     keywords: [idempotent, drift, AlreadyExists, 幂等]
     knobs:
       - { name: byHand, label: { en: Someone scales it to, zh-CN: 手动改成的副本数 }, min: 0, max: 4, start: 4 }
@@ -160,7 +160,7 @@ quiz:
       right: true
       because: { en: They compare the three that are desired now with the two that exist., zh-CN: 它只比较现在期望的三个和实际的两个。 }
     - text: { en: 'Create three, then delete two', zh-CN: 先新建三个，再删除两个 }
-      because: { en: There is no list of commands to replay. The five was overwritten., zh-CN: 没有命令清单可供重放，“五”早已被覆盖。 }
+      because: { en: There is no list of commands to replay. The five was overwritten., zh-CN: 控制器不会重放命令，“五”早已被覆盖。 }
     - text: { en: Nothing until the next change, zh-CN: 什么也不做，等下一次修改 }
       because: { en: A controller reads the whole state when it starts., zh-CN: 控制器启动时会读取完整的状态。 }
 lesson: declarative-and-imperative

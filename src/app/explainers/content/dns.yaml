@@ -73,7 +73,7 @@ stops:
   - name: { en: The full name, zh-CN: 完整的名字 }
     text:
       en: Why was one word enough? Watch the name grow on its way to [DNS](#cluster-dns). The pod adds an ending, a **search domain**. Afterwards we print [the pod’s list of such endings](#chapter-output), which are tried in turn.
-      zh-CN: 为什么只写一个词就够了？看，名字在去往 [DNS](#cluster-dns) 的路上变长了：Pod 给它补上了一个后缀，叫**搜索域**。查完之后，我们再看看 [Pod 里的后缀列表](#chapter-output)，解析时会依次尝试。
+      zh-CN: 为什么只写一个词就够了？看，发给 [DNS](#cluster-dns) 的名字变长了：Pod 给它补上了一个后缀，叫**搜索域**。查完之后，我们再看看 [Pod 里的后缀列表](#chapter-output)，解析时会依次尝试。
     keywords: [resolv.conf, FQDN, svc.cluster.local, 搜索域]
     do:
       - run: kubectl exec client -- sh -c 'nslookup site >/dev/null; grep search /etc/resolv.conf'
@@ -82,7 +82,7 @@ stops:
     subject: *dns
     says:
       en: The first search domain completes a short name with the pod’s own namespace.
-      zh-CN: 第一个搜索域用 Pod 自己的命名空间把短名字补全。
+      zh-CN: 第一个搜索域给短名字补上 Pod 所在的命名空间。
     goal:
       ran: { command: resolv.conf, output: { contains: search default.svc.cluster.local } }
 
@@ -132,10 +132,10 @@ stops:
         says: { en: 'From the namespace $KNOB(caller.namespace), DNS finds no address for $KNOB(host).', zh-CN: 在命名空间 $KNOB(caller.namespace) 里，DNS 查不到 $KNOB(host) 的地址。 }
       - says: { en: '$KNOB(host) does not lead to your site.', zh-CN: 用 $KNOB(host) 访问不到你的网站。 }
     turn:
-      ask: { en: 'reach your site from guest, by name.', zh-CN: 从 guest 用名字访问到你的网站。 }
+      ask: { en: 'reach your site from guest, by name.', zh-CN: 让 guest 用名字访问到你的网站。 }
       goal: { ran: { command: '(?i)exec guest.*site\.default', output: { contains: Hello from my site } } }
       parts:
-        goal: { en: 'your site answers guest', zh-CN: '网站应答 guest' }
+        goal: { en: 'your site answers guest', zh-CN: '网站响应 guest' }
       solution: { host: site.default }
 
   - name: { en: When DNS is down, zh-CN: DNS 停止工作时 }
@@ -148,13 +148,13 @@ stops:
       options:
         - { en: All of them, zh-CN: 全都失败 }
         - { en: None of them, zh-CN: 都不受影响 }
-        - { en: Those by name, zh-CN: 用名字的那些 }
+        - { en: Those by name, zh-CN: 用名字的访问 }
       right: 2
       whyNot:
         - en: DNS only finds addresses, and carries no requests. A caller who has the address does not need it.
           zh-CN: DNS 只负责查地址，不经手请求。已经知道地址的调用方用不着它。
         - en: The site is healthy, but a caller who knows only its name has nobody to ask for the address.
-          zh-CN: 网站虽然正常，只知道名字的调用方却没处问地址了。
+          zh-CN: 网站虽然正常，只知道名字的调用方却查不到地址了。
     label: { en: by name, zh-CN: 用名字 }
     do:
       - &stopDns
@@ -220,7 +220,7 @@ quiz:
       because: { en: The first search domain adds the pod’s own namespace., zh-CN: 第一个搜索域补上的是 Pod 自己的命名空间。 }
     - text: { en: The one that was created first, zh-CN: 先创建的那一个 }
       because: { en: 'Their full names differ, so their age plays no part.', zh-CN: 两者的完整名字不同，与创建的先后无关。 }
-    - text: { en: 'Either of them, at random', zh-CN: 两个当中随机的一个 }
+    - text: { en: 'Either of them, at random', zh-CN: 随机连到其中一个 }
       because: { en: 'To reach the other, the pod must ask for `db.prod`.', zh-CN: 要访问另一个，必须写 `db.prod`。 }
 lesson: service-discovery
 docs: /docs/concepts/services-networking/dns-pod-service/

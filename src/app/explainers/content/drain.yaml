@@ -14,7 +14,7 @@ wordings:
     - 如何驱逐节点上的 Pod
 answer:
   en: You stop new work from going to the machine, and move its programs elsewhere before you switch it off. `kubectl drain` cordons the node and evicts its pods, whose controllers replace them, and a PodDisruptionBudget makes an eviction wait if too few would remain available. After the work, `kubectl uncordon` opens the node again.
-  zh-CN: 先不让新任务再去这台机器，把上面的程序挪到别处，然后才断电。`kubectl drain` 先封锁节点，再驱逐上面的 Pod，由各自的控制器补上；如果驱逐会让可用的 Pod 太少，干扰预算（PDB）会让它等待。维护结束后，用 `kubectl uncordon` 解除封锁。
+  zh-CN: 先停止给这台机器派新任务，把上面的程序挪到别处，然后才断电。`kubectl drain` 先封锁节点，再驱逐上面的 Pod，由各自的控制器补上；如果驱逐会让可用的 Pod 太少，干扰预算（PDB）会让它等待。维护结束后，用 `kubectl uncordon` 解除封锁。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -75,7 +75,7 @@ stops:
   - name: { en: No new pods, zh-CN: 不再接收新 Pod }
     text:
       en: A machine needs a repair, but your site runs on it. If you just cut the power to [node-1](nodes//node-1), its pods would be missing for over five minutes. So first you **cordon** it, which closes it to new pods. Its pod keeps running. Watch where [a fourth replica](newPods) goes.
-      zh-CN: 一台机器要检修，可你的网站还在上面运行。直接给 [node-1](nodes//node-1) 断电的话，上面的 Pod 要过五分多钟才会被补上。所以先**封锁**（cordon）它，不再接收新 Pod，原有的照常运行。看看[第四个副本](newPods)去了哪里。
+      zh-CN: 一台机器要检修，可你的网站还在上面运行。直接给 [node-1](nodes//node-1) 断电的话，上面的 Pod 要过五分多钟才会被补上。所以先**封锁**（cordon）它：节点不再接收新 Pod，原有的照常运行。看看[第四个副本](newPods)去了哪里。
     keywords: [ cordon, SchedulingDisabled, were unschedulable ]
     do:
       - run: kubectl cordon node-1
@@ -93,7 +93,7 @@ stops:
   - name: { en: Evict the pods, zh-CN: 驱逐 Pod }
     text:
       en: To **drain** a node is to cordon it and **evict** its pods, that is, to ask the API server to delete them gracefully. The Deployment creates [a replacement](newPods), and [node-1](nodes//node-1) is ready for the work. `--ignore-daemonsets` skips the pods that a DaemonSet runs on every node. A pod without a controller would be lost, so the drain demands `--force`.
-      zh-CN: '**腾空**（drain）就是封锁节点，再**驱逐**上面的 Pod，即请 API 服务器体面地删除它们。Deployment 随即[补上一个](newPods)，[node-1](nodes//node-1) 就可以维护了。`--ignore-daemonsets` 跳过 DaemonSet 放在各节点的 Pod；没有控制器的 Pod 删了就没了，加 `--force` 才会驱逐。'
+      zh-CN: '**腾空**（drain）就是封锁节点，再**驱逐**上面的 Pod，即请 API 服务器体面终止它们。Deployment 随即[补上一个](newPods)，[node-1](nodes//node-1) 就可以维护了。`--ignore-daemonsets` 跳过 DaemonSet 放在各节点的 Pod；没有控制器的 Pod 删了就没了，加 `--force` 才会驱逐。'
     keywords: [ cannot delete DaemonSet-managed Pods ]
     do:
       - run: kubectl drain node-1 --ignore-daemonsets --timeout=30s
@@ -139,7 +139,7 @@ stops:
   - name: { en: A budget sets the pace, zh-CN: 由预算控制节奏 }
     text:
       en: Draining [node-2](nodes//node-2) could evict two pods at once, and a new one needs six seconds to start. A **PodDisruptionBudget** says how many must stay available. The API server refuses any eviction that would break it, and the drain [tries again](#lanes) every five seconds, here for half a minute.
-      zh-CN: 腾空 [node-2](nodes//node-2) 可能同时驱逐两个 Pod，而新 Pod 启动要六秒。**干扰预算**（PodDisruptionBudget）规定至少要有几个保持可用：会突破预算的驱逐，API 服务器一律拒绝，drain 则每五秒[重试](#lanes)一次，这里最多等半分钟。
+      zh-CN: 腾空 [node-2](nodes//node-2) 可能同时驱逐两个 Pod，而新 Pod 启动要六秒。**干扰预算**（PodDisruptionBudget）规定至少要有几个保持可用：超出预算的驱逐，API 服务器一律拒绝，drain 则每五秒[重试](#lanes)一次，这里最多等半分钟。
     keywords: [ PDB, minAvailable, Cannot evict pod as it would violate the pod's disruption budget ]
     knobs:
       - { name: budget, label: { en: Pods that must stay available, zh-CN: 至少保持可用的 Pod 数 }, min: 1, max: 5, start: 3 }
@@ -159,7 +159,7 @@ stops:
     subject: [nodes//node-2]
     says:
       en: The second pod is evicted only after the first one’s replacement is ready.
-      zh-CN: 等第一个 Pod 的替补就绪之后，第二个才被驱逐。
+      zh-CN: 等补上的新 Pod 就绪之后，第二个才被驱逐。
     goal:
       - objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-2 }, count: 0 }
       - ran: { command: drain, exitCode: 0, output: { contains: disruption budget } }

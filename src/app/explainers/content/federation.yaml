@@ -6,7 +6,7 @@ wordings:
   zh-CN: [什么是集群联邦, 如何管理多集群, KubeFed 和 Karmada 是什么, 跨集群的容灾和故障转移]
 answer:
   en: One more manager stands above several independent groups of machines, and shares the application out among them. You give this federation ordinary objects and a propagation policy, and it copies or divides them among the member clusters, and can fail over when one is lost. It is an add-on, such as Karmada, and not part of Kubernetes.
-  zh-CN: 在几组互相独立的机器之上再设一个总管，由它把应用分配下去。你把普通对象和分发策略交给这个集群联邦，它就把应用复制或拆分到各成员集群，还可以在成员失联时做故障转移。联邦不是 Kubernetes 自带的功能，要靠 Karmada 等项目实现。
+  zh-CN: 在几组互相独立的机器之上再设一个总管，由它把应用分配下去。你把普通对象和分发策略交给总管，即集群联邦，它就把应用复制或拆分到各成员集群，还可以在成员失联时做故障转移。联邦不是 Kubernetes 自带的功能，要靠 Karmada 等项目实现。
 
 cluster:
   nodes: 1
@@ -143,7 +143,7 @@ stops:
   - name: { en: Failover, zh-CN: 故障转移 }
     text:
       en: Moving a lost member’s share is called **failover**. We ask for it with a policy that marks such a member NoExecute, or “move out”; a real Karmada must also be started with flags that allow it. [The shares](#federation-binding) become 0, 2 and 2. But count the pods, and you find six. The host cannot reach [member1](#member-member1) to stop the old two.
-      zh-CN: 把失联成员的份额转给别的成员，叫做**故障转移**。我们再提交一条策略，给这样的成员打上表示“迁出”的 NoExecute 标记（真实的 Karmada 还要加启动参数）。[份额](#federation-binding)变成了 0、2、2。可是数一数，Pod 共有六个：联邦联系不上 [member1](#member-member1)，停不掉原来那两个。
+      zh-CN: 把失联成员的份额转给别的成员，叫做**故障转移**。我们再提交一条策略，给失联的成员打上表示“迁出”的 NoExecute 标记（真实的 Karmada 还要加启动参数）。[份额](#federation-binding)变成了 0、2、2。可是数一数，Pod 共有六个：联邦联系不上 [member1](#member-member1)，停不掉原来那两个。
     keywords: [failover, disaster recovery, 容灾]
     do:
       - apply: failover.yaml

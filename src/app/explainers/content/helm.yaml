@@ -42,10 +42,10 @@ files:
 
 thumbnail: 2
 stops:
-  - name: { en: A value becomes a field, zh-CN: 值变成字段 }
+  - name: { en: A value becomes a field, zh-CN: 把值填进模板 }
     text:
       en: You install one application for testing and again for customers, and the two copies of its YAML soon drift apart. A **chart** packages that YAML once, as [templates](#release-template) with gaps, and default **values** to fill them. Watch us install a small one. Helm puts [each value](#release-values) in its place, and sends [an ordinary Deployment](#release-object).
-      zh-CN: 同一个应用，测试装一套，上线再装一套，两份 YAML 很快就对不上了。**Chart** 把 YAML 写成留有空位的[模板](#release-template)，再附上用来填空的默认**值**。看，我们安装一个自己写的小 Chart：Helm 把[每个值](#release-values)填到位，提交给集群的是[一个普通的 Deployment](#release-object)。
+      zh-CN: 同一个应用，测试装一套，上线再装一套，两份 YAML 很快就对不上了。**Chart** 把 YAML 写成留有空位的[模板](#release-template)，再附上用来填空的默认**值**。看，我们安装一个自己写的小 Chart：Helm 把[每个值](#release-values)填进去，提交给集群的是[一个普通的 Deployment](#release-object)。
     keywords: [chart, values.yaml, helm install, template, 模板渲染]
     do:
       - run: helm install shop ./web
@@ -60,7 +60,7 @@ stops:
   - name: { en: An upgrade, zh-CN: 升级 }
     text:
       en: An installed chart is a **release**, and ours is called `shop`. To get more pods, we upgrade it with [a value of our own](#release-values). If a default has the same name, ours overrides it, and the unchanged template carries it into [the Deployment](#release-object). Helm records each change as a numbered **revision** in [the history](#release-history).
-      zh-CN: 装好的一份 Chart 叫做 **Release**，我们这个名叫 `shop`。想要更多 Pod，就在升级时给出[自己的值](#release-values)。只要有同名的默认值，它就会取而代之，模板一字不用动，就能把它填进 [Deployment](#release-object)。每次变更，Helm 都在[历史](#release-history)里记下一个带编号的**修订版本**。
+      zh-CN: 装好的一份 Chart 叫做 **Release**，我们这个名叫 `shop`。想要更多 Pod，就在升级时给出[自己的值](#release-values)。它会覆盖同名的默认值，不用改模板就能填进 [Deployment](#release-object)。每次变更，Helm 都在[历史](#release-history)里记下一个带编号的**修订版本**。
     keywords: [helm upgrade, release, --set]
     knobs:
       - { name: key, label: { en: The value’s name, zh-CN: 值的名字 }, options: [replicas, replicaCount], start: replicas }
@@ -109,7 +109,7 @@ stops:
     goal:
       objects: { kind: pods, where: &newImage { 'spec.containers[0].image': nginx:1.28 }, count: 1, every: true }
     choices:
-      - label: { en: With it, zh-CN: 加上它 }
+      - label: { en: With it, zh-CN: 加上该参数 }
         do:
           - run: helm upgrade shop ./web --set image=nginx:1.28 --reuse-values
         subject: [revision:3]
@@ -150,7 +150,7 @@ stops:
     subject: [deployments.apps/default/test]
     says:
       en: One chart now runs as two releases, each with its own values and history.
-      zh-CN: 一个 Chart 装出了两个 Release，各有各的值和历史。
+      zh-CN: 一个 Chart 装出了两个 Release，值和历史互相独立。
     goal:
       - *threeOld
       - objects: { kind: deployment, name: test, where: { status.readyReplicas: 1 } }

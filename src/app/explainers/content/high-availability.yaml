@@ -18,7 +18,7 @@ stops:
   - name: { en: Three of everything, zh-CN: 每个组件都有三份 }
     text:
       en: 'If the one machine that manages all the others breaks, nothing can be changed or repaired. So here [three machines](#machine-*) each run the whole control plane. Find [the API servers](kube-apiserver/*): they share the database [etcd](etcd/*), so any can answer any request. A **load balancer** gives them one address, and sends clients to those that are healthy.'
-      zh-CN: 管理其他机器的那一台要是坏了，就什么也改不了、修不了。所以这里的[三台机器](#machine-*)各运行一整套控制平面。在视图中找到 [API 服务器](kube-apiserver/*)：它们共用数据库 [etcd](etcd/*)，所以哪一个都能处理任何请求。**负载均衡器**为它们提供统一的地址，并把客户端分给健康的实例。
+      zh-CN: 负责管理的那台机器要是坏了，集群就无法变更和自愈。所以这里的[三台机器](#machine-*)各运行一整套控制平面。在视图中找到 [API 服务器](kube-apiserver/*)：它们共用数据库 [etcd](etcd/*)，所以哪一个都能处理任何请求。**负载均衡器**为它们提供统一的地址，并把客户端分给健康的实例。
     keywords: [HA, multi-master, single point of failure, 高可用]
     view: &flow { name: flow }
     subject: [kube-apiserver/cp-1, kube-apiserver/cp-2, kube-apiserver/cp-3]
@@ -59,7 +59,7 @@ stops:
   - name: { en: One machine fails, zh-CN: 一台机器宕机 }
     text:
       en: Now the whole of [cp-1](#machine-cp-1) loses power. Its clients move to the other API servers, and a standby takes [the controller manager’s Lease](#lease-kube-controller-manager). [etcd](etcd/*) accepts a write once more than half of its members have it, which is called a **quorum**. Two of three are enough, so we ask for [a third pod](newPods) and get it.
-      zh-CN: 现在 [cp-1](#machine-cp-1) 整台断电。它的客户端改连其他 API 服务器，[控制器管理器的 Lease](#lease-kube-controller-manager) 也由备用实例接手。[etcd](etcd/*) 的写入只要过半成员记下就算成功，这个数目叫**法定人数**。三个里还有两个，够了，所以我们要的[第三个 Pod](newPods) 顺利启动。
+      zh-CN: 现在 [cp-1](#machine-cp-1) 整台断电。它的客户端改连其他 API 服务器，[控制器管理器的 Lease](#lease-kube-controller-manager) 也由备用实例接手。[etcd](etcd/*) 的写入只要过半成员记下就算成功，这个数目叫**法定人数**。三个里还有两个，够了，所以新增的[第三个 Pod](newPods) 顺利启动。
     keywords: [quorum, 法定人数]
     do:
       - fault: { type: componentStop, component: control-plane/cp-1 }
@@ -77,7 +77,7 @@ stops:
   - name: { en: Two machines fail, zh-CN: 两台机器宕机 }
     text:
       en: We power off [cp-2](#machine-cp-2) as well. [cp-3](#machine-cp-3) still has all the data, and yet [our command fails](#chapter-output). Its etcd member cannot tell whether the other two are dead, or cut off and carrying on. If both sides accepted writes, they would disagree about the cluster, a **split brain**. So a minority always stops.
-      zh-CN: 再给 [cp-2](#machine-cp-2) 断电。[cp-3](#machine-cp-3) 上的数据完好无损，[命令却失败了](#chapter-output)。仅剩的 etcd 成员分不清另外两个是宕机了，还是失联后仍在工作。要是两边都接受写入，就会各说各话，这叫**脑裂**。所以少数的一方必须停下。
+      zh-CN: 再给 [cp-2](#machine-cp-2) 断电。[cp-3](#machine-cp-3) 上的数据完好无损，[命令却失败了](#chapter-output)。仅剩的 etcd 成员分不清另外两个是宕机了，还是失联后仍在工作。要是两边都接受写入，数据就会冲突，这叫**脑裂**。所以少数的一方必须停下。
     keywords: [split brain, 'etcdserver: request timed out', odd number, 脑裂, 奇数]
     poll:
       question: { en: A second machine fails. Can we still add a pod?, zh-CN: 如果再坏一台机器，还能增加 Pod 吗？ }
@@ -108,7 +108,7 @@ stops:
   - name: { en: The application runs on, zh-CN: 应用照常运行 }
     text:
       en: Does the application go down too? kubectl [cannot even list its pods](#chapter-output). But we send visitors to [its Service](services/default/web), and every request is answered. They travel straight to [the pods](pods/default/web-*) on the worker nodes, and never pass through the control plane. The danger lies in the next failure, because nobody would now replace a lost pod.
-      zh-CN: 应用会跟着停吗？kubectl [连 Pod 都列不出来了](#chapter-output)，可我们让访客访问[应用的 Service](services/default/web)，每个请求都得到了响应。请求直达工作节点上的 [Pod](pods/default/web-*)，从不经过控制平面。真正的危险是下一次故障：这时再丢一个 Pod，就没人来补了。
+      zh-CN: 应用会跟着停吗？kubectl [连 Pod 都列不出来了](#chapter-output)，可我们让访客访问[应用的 Service](services/default/web)，每个请求都得到了响应。请求直达工作节点上的 [Pod](pods/default/web-*)，从不经过控制平面。真正的危险是下一次故障：这时再少一个 Pod，就没人来补了。
     do:
       - visitors: { service: web, rate: 2 }
       - run: kubectl get pods
@@ -126,7 +126,7 @@ stops:
   - name: { en: The quorum returns, zh-CN: 恢复法定人数 }
     text:
       en: At first we power one [machine](#cluster-control-plane) back on, and ask for [the fourth pod](deployments.apps/default/web) again. With two running, etcd has its quorum back. Would four machines have been safer? No, because their quorum is three, so they too survive only one failure. That is why etcd is given an odd number of members, usually three or five.
-      zh-CN: 先给一台[机器](#cluster-control-plane)重新通电，再要一次[第四个 Pod](deployments.apps/default/web)。只要有两台在线，etcd 就又凑够了法定人数。用四台机器会更保险吗？不会：四台的法定人数是三，同样只能坏一台。所以 etcd 的成员数一般取奇数，通常是三或五。
+      zh-CN: 先给一台[机器](#cluster-control-plane)重新通电，再试着加[第四个 Pod](deployments.apps/default/web)。只要有两台在线，etcd 就又凑够了法定人数。用四台机器会更保险吗？不会：四台的法定人数是三，同样只能坏一台。所以 etcd 的成员数一般取奇数，通常是三或五。
     knobs:
       - { name: running, label: { en: Control-plane machines with power, zh-CN: 通电的控制平面机器 }, min: 0, max: 3, start: 2 }
     do:
@@ -155,7 +155,7 @@ stops:
   - name: { en: How many of each?, zh-CN: 每种组件至少要几个？ }
     text:
       en: Only [etcd](etcd*) needs a majority, because only etcd keeps data. One [API server](kube-apiserver*) that reaches etcd can do the work of all three, and so can one [scheduler](kube-scheduler*). With all machines on, we stop single parts, and ask for [a fifth pod](deployments.apps/default/web).
-      zh-CN: 只有 [etcd](etcd*) 保存数据，所以也只有它要求过半。[API 服务器](kube-apiserver*)只要连得上 etcd，剩一个就能干活，[调度器](kube-scheduler*)也一样。我们给所有机器通电，只停掉个别组件，再要[第五个 Pod](deployments.apps/default/web)。
+      zh-CN: 只有 [etcd](etcd*) 保存数据，所以也只有它要求过半。[API 服务器](kube-apiserver*)只要连得上 etcd，剩一个就能干活，[调度器](kube-scheduler*)也一样。我们给所有机器通电，只停掉个别组件，再加[第五个 Pod](deployments.apps/default/web)。
     knobs:
       - { name: servers, label: { en: API servers stopped, zh-CN: 停掉的 API 服务器 }, min: 0, max: 3, start: 2 }
       - { name: schedulers, label: { en: Schedulers stopped, zh-CN: 停掉的调度器 }, min: 0, max: 3, start: 0 }
@@ -180,7 +180,7 @@ stops:
     subject: [newPods]
     says:
       en: One API server of three is enough, if it reaches an etcd with a quorum.
-      zh-CN: 只要连得上够法定人数的 etcd，三个 API 服务器剩一个就够了。
+      zh-CN: 只要 etcd 够法定人数且连得上，API 服务器剩一个就够了。
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     measures:

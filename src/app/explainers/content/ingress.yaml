@@ -156,7 +156,7 @@ stops:
     play: [balancer, ready]
     says:
       en: The controller takes each request, and passes it on by the rules.
-      zh-CN: 控制器接下每个请求，再按规则转发。
+      zh-CN: 控制器接收每个请求，再按规则转发。
     goal: &site
       ran: { command: curl, output: { contains: Hello from my site } }
 
@@ -166,7 +166,7 @@ stops:
       zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理拿它与各条[规则](#cluster-router)比较。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
     keywords: [pathType, Prefix, path-based routing, 七层]
     poll:
-      question: { en: 'Both rules, / and /blog, match /blog/today. Who answers?', zh-CN: /blog/today 同时匹配 / 和 /blog 两条规则，谁来应答？ }
+      question: { en: 'Both rules, / and /blog, match /blog/today. Who answers?', zh-CN: /blog/today 同时匹配 / 和 /blog 两条规则，谁来响应？ }
       options:
         - { en: Always the site, zh-CN: 总是网站 }
         - { en: Always the blog, zh-CN: 总是博客 }
@@ -174,7 +174,7 @@ stops:
       right: 1
       whyNot:
         - en: The rule for / matches every path, so it gets only what no longer rule takes.
-          zh-CN: / 能匹配任何路径，所以只有更长的规则都不匹配时才轮到它。
+          zh-CN: / 能匹配任何路径，但只有更长的规则都不匹配时才轮到它。
         - en: A request follows exactly one rule, and the same path always follows the same one.
           zh-CN: 一个请求只走一条规则，同一个路径总是走同一条。
     knobs:
@@ -198,9 +198,9 @@ stops:
       type: { output: 'kubectl get ingress web -o jsonpath={.spec.rules[0].http.paths[0].pathType}' }
     results:
       - goal: *blog
-        says: { en: 'Both rules match $KNOB(path). The longer one wins, so the blog answers.', zh-CN: 两条规则都匹配 $KNOB(path)，较长的胜出，由博客应答。 }
+        says: { en: 'Both rules match $KNOB(path). The longer one wins, so the blog answers.', zh-CN: 两条规则都匹配 $KNOB(path)，较长的胜出，由博客响应。 }
       - goal: *site
-        says: { en: 'Only the rule for / matches $KNOB(path), so the site answers.', zh-CN: 只有 / 这条规则匹配 $KNOB(path)，由网站应答。 }
+        says: { en: 'Only the rule for / matches $KNOB(path), so the site answers.', zh-CN: 只有 / 这条规则匹配 $KNOB(path)，由网站响应。 }
       - says: { en: Neither server got the request. A path must begin with a slash., zh-CN: 两个服务器都没有收到请求。路径必须以斜杠开头。 }
     turn:
       ask: { en: 'with Prefix, find a path that begins with /blog, yet reaches the site.', zh-CN: 保持 Prefix，找一个以 /blog 开头、却到达网站的路径。 }
@@ -217,7 +217,7 @@ stops:
       zh-CN: 每个请求还带着访客输入的**域名**（Host），所以一个地址可以承载多个网站。起初，[两条规则](ingresses.networking.k8s.io/default/web)都只针对 `site.test`。换一个指向同一地址的域名试试。
     keywords: [404 Not Found, Host header, virtual host, 虚拟主机]
     poll:
-      question: { en: The rules name site.test. Who answers a visitor of news.test?, zh-CN: 规则里写的是 site.test。访问 news.test，谁来应答？ }
+      question: { en: The rules name site.test. Who answers a visitor of news.test?, zh-CN: 规则里写的是 site.test。访问 news.test，谁来响应？ }
       options:
         - { en: The site, zh-CN: 网站 }
         - { en: The blog, zh-CN: 博客 }
@@ -253,7 +253,7 @@ stops:
       status: { printed: 'error: (\d+)' }
     results:
       - goal: *site
-        says: { en: 'The rules cover $KNOB(host), so the site answers.', zh-CN: 规则匹配 $KNOB(host)，由网站应答。 }
+        says: { en: 'The rules cover $KNOB(host), so the site answers.', zh-CN: 规则匹配 $KNOB(host)，由网站响应。 }
       - says: { en: 'No rule covers $KNOB(host), so the proxy answers $SEEN(status).', zh-CN: 没有规则匹配 $KNOB(host)，代理返回了 $SEEN(status)。 }
 
   - name: { en: The Gateway API, zh-CN: Gateway API }
@@ -277,11 +277,11 @@ stops:
     goal:
       objects: { kind: gateway, name: web, where: { 'status.listeners[0].attachedRoutes': 0, 'status.addresses[0].value': { exists: true } } }
 
-  - name: { en: Attach a route, zh-CN: 挂上路由 }
+  - name: { en: Attach a route, zh-CN: 添加路由 }
     deeper: true
     text:
       en: The rules are a separate object, an **HTTPRoute**, so each team can change its own without touching the Gateway. We attach [the same two rules](#cluster-router) and ask for `/blog`, and [the blog](pods/default/blog) answers.
-      zh-CN: 规则写在单独的 **HTTPRoute** 对象里，各团队改自己的规则，不必动 Gateway。我们挂上[同样的两条规则](#cluster-router)，再访问 `/blog`，[博客](pods/default/blog)就应答了。
+      zh-CN: 规则写在单独的 **HTTPRoute** 对象里，各团队改自己的规则，不必动 Gateway。我们添加[同样的两条规则](#cluster-router)，再访问 `/blog`，[博客](pods/default/blog)就响应了。
     do:
       - apply: route.yaml
       - run: curl -H Host:site.test 203.0.113.3/blog

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Job 和 CronJob 的区别, completions 和 parallelism 的含义, Job 失败后如何重试, 如何运行定时任务, 如何运行一次性的批处理任务, 每天定时执行一个脚本]
 answer:
   en: A Job runs a task until it has succeeded, and a CronJob starts such a task on a timetable. The Job runs pods until `completions` of them have succeeded, at most `parallelism` at a time, and gives up after `backoffLimit` retries. The CronJob creates a new Job each time, and its `concurrencyPolicy` decides what happens if the last one is still running.
-  zh-CN: Job 把一项任务运行到成功为止，CronJob 按时间表启动这样的任务。Job 运行 Pod 直到成功的个数达到 `completions`；同时运行的不超过 `parallelism` 个，重试 `backoffLimit` 次仍失败就放弃。CronJob 按时间表定期创建 Job；上一个还没结束时怎么办，由 `concurrencyPolicy` 决定。
+  zh-CN: Job 把一项任务运行到成功为止，CronJob 按时间表启动这样的任务。Job 运行 Pod，直到成功数达到 `completions`；同时运行的不超过 `parallelism` 个，重试 `backoffLimit` 次仍失败就放弃。CronJob 按时间表定期创建 Job；上一个还没结束时怎么办，由 `concurrencyPolicy` 决定。
 
 cluster:
   nodes: 2
@@ -67,7 +67,7 @@ stops:
   - name: { en: A Job starts, zh-CN: Job 开始运行 }
     text:
       en: You have four batches of mail to send. That work ends, but a Deployment would restart it for ever. So we create [a Job](jobs.batch/default/mail). Its **completions** ask for four successful runs, and its **parallelism** says how many [pods](newPods) may work at once. Watch the first ones start.
-      zh-CN: 你有四批邮件要发。这种事做完就该停，Deployment 却会没完没了地重启它。所以我们创建 [Job](jobs.batch/default/mail)：**completions** 要求成功运行四次，**parallelism** 规定最多几个 [Pod](newPods) 同时工作。看第一批 Pod 启动。
+      zh-CN: 你有四批邮件要发。这种事做完就该停，Deployment 却会没完没了地重启它。所以我们创建 [Job](jobs.batch/default/mail)：**completions** 要求成功运行四次，**parallelism** 规定最多几个 [Pod](newPods) 同时工作。看看最先启动的 Pod。
     keywords: [completions, parallelism, batch, 并行, 批处理]
     label: { en: Two at a time, zh-CN: 每次两个 }
     do:
@@ -145,7 +145,7 @@ stops:
   - name: { en: Retries, zh-CN: 失败重试 }
     text:
       en: Next we run [a Job](jobs.batch/default/broken) whose program always fails. It tries again, waiting twice as long each time, until its **backoffLimit** of two retries is used up. The default is six. With `restartPolicy` set to `Never`, each attempt is a new pod, so [three failed pods](newPods) remain. `OnFailure` would restart the container in the same pod.
-      zh-CN: 再换[一个 Job](jobs.batch/default/broken)，它的程序总是失败。Job 会重试，等待时间逐次翻倍，直到用完 **backoffLimit** 允许的两次（默认是六次）。`restartPolicy` 为 `Never` 时，每次尝试都新建 Pod，所以留下了[三个失败的 Pod](newPods)；若是 `OnFailure`，则在原 Pod 里重启容器。
+      zh-CN: 再看[一个 Job](jobs.batch/default/broken)，它的程序总是失败。Job 会重试，等待时间逐次翻倍，直到用完 **backoffLimit** 允许的两次（默认是六次）。`restartPolicy` 为 `Never` 时，每次尝试都新建 Pod，所以留下了[三个失败的 Pod](newPods)；若是 `OnFailure`，则在原 Pod 里重启容器。
     keywords: [BackoffLimitExceeded, Job has reached the specified backoff limit]
     poll:
       question: { en: 'A Job’s program always fails, and its backoffLimit is 2. How many times does it run?', zh-CN: Job 的程序总是失败，backoffLimit 为 2。它一共会运行几次？ }
@@ -201,7 +201,7 @@ stops:
   - name: { en: Runs that overlap, zh-CN: 上一次还没结束 }
     text:
       en: A slow backup is still running when the next is due, and two at once could get in each other’s way. The **concurrencyPolicy** of [the CronJob](cronjobs.batch/default/backup) decides [what happens then](#lanes). Under `Forbid`, the last missed run can start late.
-      zh-CN: 备份一慢，下一次到点时上一次还没结束，而两个备份同时进行可能互相干扰。[这时怎么办](#lanes)，由 [CronJob](cronjobs.batch/default/backup) 的并发策略 **concurrencyPolicy** 决定。设为 `Forbid` 时，最近错过的那一次可能会补跑。
+      zh-CN: 备份太慢时，上一次还没结束，下一次就到点了，两者同时运行可能互相干扰。[这时怎么办](#lanes)，由 [CronJob](cronjobs.batch/default/backup) 的并发策略 **concurrencyPolicy** 决定。设为 `Forbid` 时，最近错过的那一次可能会补跑。
     keywords: [concurrencyPolicy, Forbid, 并发策略]
     knobs:
       - { name: takes, label: { en: A backup takes, zh-CN: 一次备份的耗时 }, min: 20, max: 140, step: 30, unit: s, start: 80 }
@@ -236,7 +236,7 @@ stops:
       - seen: { most: { min: 2 } }
         says: { en: 'Every run started on time, and up to $SEEN(most) ran at once.', zh-CN: 每次都准时启动，最多有 $SEEN(most) 个同时运行。 }
       - seen: { finished: 0 }
-        says: { en: 'Each run stopped the one before it. Of $SEEN(started), none has finished.', zh-CN: 每一次都顶掉了上一次，启动了 $SEEN(started) 次，一次也没做完。 }
+        says: { en: 'Each run stopped the one before it. Of $SEEN(started), none has finished.', zh-CN: 新备份总是顶掉旧的，启动了 $SEEN(started) 次，一次也没做完。 }
       - says: { en: 'Each backup ends before the next is due, so the policy does not matter.', zh-CN: 每次备份都在下一次到点前结束，用哪种策略都一样。 }
 
 table:

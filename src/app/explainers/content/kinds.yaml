@@ -6,7 +6,7 @@ wordings:
   zh-CN: [有哪些资源类型, 资源对象概览, 核心概念一览, 各种对象之间是什么关系]
 answer:
   en: You describe an application on forms, with a different form for each need. A filled-in form is an object, and its type is its kind. The common kinds say what runs, how it is reached, what it stores and reads, which rules bind it, and who it is.
-  zh-CN: 描述一个应用就像填表，每种需求各有一种表格。填好的一张表叫对象，表格的种类叫 kind。常用的种类分别说明：运行什么、怎样访问、存什么读什么、受哪些规则约束，以及它是谁。
+  zh-CN: 描述一个应用就像填表，每种需求各有一种表格。填好的一张表叫对象，表格的种类叫 kind。常用的种类分别说明：运行什么、怎样访问、存取什么、受哪些规则约束，以及用什么身份。
 
 cluster: { nodes: 1 }
 files:
@@ -171,7 +171,7 @@ stops:
   - name: { en: What runs, zh-CN: 运行什么 }
     text:
       en: 'You want to open a small web shop, so you fill in a form that says which program to run, and how many copies. Kubernetes calls such a form an **object**, and its type a **kind**. Ours is [a Deployment](deployments.apps/default/shop). From it Kubernetes makes [a ReplicaSet](replicasets.apps/default/shop-*), which keeps count, and one [Pod](pods/default/shop-*) for each running copy. Change the number.'
-      zh-CN: 你想开一家小网店，于是填了一张表：运行哪个程序，要几份。Kubernetes 把这样一张表叫作**对象**，表的种类叫 **kind**。我们填的是 [Deployment](deployments.apps/default/shop)。Kubernetes 据此生成一个负责点数的 [ReplicaSet](replicasets.apps/default/shop-*)，再为每个运行中的副本生成一个 [Pod](pods/default/shop-*)。改改数量试试。
+      zh-CN: 你想开一家小网店，于是填了一张表：运行哪个程序，要几份。Kubernetes 把这样一张表叫作**对象**，表的种类叫 **kind**。我们填的是 [Deployment](deployments.apps/default/shop)。Kubernetes 据此生成一个维持数量的 [ReplicaSet](replicasets.apps/default/shop-*)，再为每个运行中的副本生成一个 [Pod](pods/default/shop-*)。改改数量试试。
     knobs:
       - { name: copies, label: { en: Copies of the shop, zh-CN: 网店的副本数 }, min: 1, max: 4, start: 2 }
     do:
@@ -193,7 +193,7 @@ stops:
   - name: { en: How it is reached, zh-CN: 怎样访问 }
     text:
       en: Pods come and go, and each has another address. [A Service](services/default/shop) gives them one address that stays. [An Ingress](ingresses.networking.k8s.io/default/shop) leads visitors from outside to that Service, by the name of the site. It needs an add-on, which we install with it.
-      zh-CN: Pod 来来去去，地址也各不相同。[Service](services/default/shop) 给它们一个固定的地址。[Ingress](ingresses.networking.k8s.io/default/shop) 则按网站的域名，把外面的访客引到这个 Service。它需要一个附加组件，我们一并装上。
+      zh-CN: Pod 随时会换，地址也各不相同。[Service](services/default/shop) 给它们一个固定的地址。[Ingress](ingresses.networking.k8s.io/default/shop) 则按网站的域名，把外面的访客引到这个 Service。它需要一个插件，我们一并装上。
     do:
       - run: kubectl apply -f entrance.yaml -f ingress-nginx.yaml
     view: { name: cluster, layers: [versions, namespaces], without: [lanes] }
@@ -209,7 +209,7 @@ stops:
   - name: { en: Storage and settings, zh-CN: 存储与配置 }
     text:
       en: A new Pod starts with nothing but its program, so whatever must last is an object of its own. [A ConfigMap](configmaps/default/settings) holds settings, and [a Secret](secrets/default/password) holds passwords. [A PersistentVolumeClaim](persistentvolumeclaims/default/photos) asks for a disk, and gets one as [a PersistentVolume](persistentvolumes//*). The Pods only name what they use.
-      zh-CN: 新的 Pod 除了程序本身什么都没有，所以需要长久保留的东西都是独立的对象。[ConfigMap](configmaps/default/settings) 存放配置，[Secret](secrets/default/password) 存放密码。[PersistentVolumeClaim](persistentvolumeclaims/default/photos) 用来申请磁盘，申请到的磁盘就是 [PersistentVolume](persistentvolumes//*)。Pod 只需写明自己用哪几个。
+      zh-CN: 新的 Pod 除了程序本身什么都没有，所以要长期保留的东西都放在独立对象里。[ConfigMap](configmaps/default/settings) 存放配置，[Secret](secrets/default/password) 存放密码。[PersistentVolumeClaim](persistentvolumeclaims/default/photos) 用来申请磁盘，申请到的磁盘就是 [PersistentVolume](persistentvolumes//*)。Pod 只需写明自己用哪几个。
     poll:
       question: { en: 'The shop needs a password, which must outlast its Pods. Where does it go?', zh-CN: 网店需要一个密码，Pod 换了也不能丢。该放在哪里？ }
       options:
@@ -239,7 +239,7 @@ stops:
   - name: { en: Policy, zh-CN: 策略 }
     text:
       en: Several teams may share the machines, so some objects are rules. A **Namespace** is one team’s area, drawn as the frame around our objects. [A ResourceQuota](resourcequotas/default/budget) limits what that area may use, here to five Pods. [A NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) says which connections may reach the shop.
-      zh-CN: 几个团队可能共用同一批机器，所以有些对象是规则。**命名空间**是一个团队的地盘，也就是图中围住这些对象的框。[ResourceQuota](resourcequotas/default/budget) 限制这块地盘的用量，这里是最多五个 Pod。[NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) 规定哪些连接可以到达网店。
+      zh-CN: 几个团队可能共用同一批机器，所以要用对象定规则。**命名空间**是一个团队的地盘，也就是图中围住这些对象的框。[ResourceQuota](resourcequotas/default/budget) 限制这块地盘的用量，这里是最多五个 Pod。[NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) 规定哪些连接可以到达网店。
     do:
       - apply: rules.yaml
     view: { name: cluster, layers: [versions, namespaces, claims, settings, policies], without: [lanes, zones] }
@@ -252,10 +252,10 @@ stops:
       - objects: { kind: resourcequota, name: budget, where: { status.used.pods: '2' } }
       - objects: { kind: networkpolicy, name: only-web }
 
-  - name: { en: 'Identity, and the whole map', zh-CN: 身份，以及全图 }
+  - name: { en: 'Identity, and the whole map', zh-CN: 身份与全图 }
     text:
       en: Last, a program may itself ask Kubernetes for something, and must say who it is. [A ServiceAccount](serviceaccounts/default/shop) is its identity, [a Role](roles.rbac.authorization.k8s.io/default/reader) lists what is allowed, and [a RoleBinding](rolebindings.rbac.authorization.k8s.io/default/shop-reads) joins the two. That completes the map, with the two solid Pods at its centre. Printing gives it a page of its own, and in the table below, each kind leads to its topic.
-      zh-CN: 最后，程序自己也可能向 Kubernetes 提出请求，这时得说明自己是谁。[ServiceAccount](serviceaccounts/default/shop) 是它的身份，[Role](roles.rbac.authorization.k8s.io/default/reader) 列出允许做的事，[RoleBinding](rolebindings.rbac.authorization.k8s.io/default/shop-reads) 把两者连起来。全图到此完整，正中两个实心的方框就是 Pod。打印时它会单独占一页。下表中的每个种类都链接到相应的主题。
+      zh-CN: 最后，程序自己也可能向 Kubernetes 发送请求，这时得表明身份。[ServiceAccount](serviceaccounts/default/shop) 是它的身份，[Role](roles.rbac.authorization.k8s.io/default/reader) 列出允许做的事，[RoleBinding](rolebindings.rbac.authorization.k8s.io/default/shop-reads) 把两者连起来。全图到此完整，正中两个实心的方框就是 Pod。打印时全图单独占一页。下表中的每个种类都链接到相应的主题。
     poster: true
     do:
       - apply: identity.yaml

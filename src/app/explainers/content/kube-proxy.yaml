@@ -6,7 +6,7 @@ wordings:
   zh-CN: [kube-proxy 的工作原理, iptables 和 IPVS 模式的区别, Service 如何实现负载均衡, 长连接的请求为什么总是落到同一个 Pod]
 answer:
   en: It sets up call forwarding on every machine, so that one fixed address leads to the copies of a program. kube-proxy watches Services and their EndpointSlices, and writes kernel rules, with iptables, IPVS or nftables, that balance a Service’s connections over its ready pods. The packets themselves never pass through kube-proxy.
-  zh-CN: 它在每台机器上设置转发，让一个固定的地址通向程序的各个实例。kube-proxy 监视 Service 及其 EndpointSlice，用 iptables、IPVS 或 nftables 在内核中写入规则，把发往 Service 的连接分摊给就绪的 Pod。数据包本身并不经过 kube-proxy。
+  zh-CN: 它在每台机器上设置转发，让一个固定的地址通向程序的各个副本。kube-proxy 监视 Service 及其 EndpointSlice，用 iptables、IPVS 或 nftables 在内核中写入规则，把发往 Service 的连接分摊给就绪的 Pod。数据包本身并不经过 kube-proxy。
 
 files:
   - name: web.yaml
@@ -70,7 +70,7 @@ stops:
   - name: { en: An address made of rules, zh-CN: 由规则构成的地址 }
     text:
       en: 'A hotline has one number, and each call is forwarded to somebody. [A Service](services/default/web)’s address, its **cluster IP**, is like that: no program listens there. Read [the rules](#network-rule) that [kube-proxy](#network-proxy-process) has written on each node. The first takes a third of the connections, the second half of the rest, and the last what is left, so [each pod](pods/default/web-*) gets about a third.'
-      zh-CN: 热线只有一个号码，每通电话都会转给某个人。[Service](services/default/web) 的地址，即**集群 IP**，也是这样：没有任何程序在上面监听。读一读 [kube-proxy](#network-proxy-process) 写到各节点的[规则](#network-rule)：第一条拿走三分之一的连接，第二条拿走剩下的一半，其余归最后一条，[每个 Pod](pods/default/web-*) 平均各得三分之一。
+      zh-CN: 热线只有一个号码，每通电话都会转给某个人。[Service](services/default/web) 的地址，即**集群 IP**，也是这样：没有任何程序在上面监听。读一读 [kube-proxy](#network-proxy-process) 写到各节点的[规则](#network-rule)：第一条分走三分之一的连接，第二条分走剩下的一半，其余归最后一条，[每个 Pod](pods/default/web-*) 平均各得三分之一。
     keywords: [iptables, cluster IP, virtual IP, 虚拟 IP]
     view: &rules { name: network, section: kube-proxy }
     subject: [proxyRule]
@@ -94,7 +94,7 @@ stops:
     subject: [rewrite]
     says:
       en: Still on node-1, the kernel replaces the Service’s address with a pod’s.
-      zh-CN: 还在 node-1 上，内核就把 Service 的地址换成了 Pod 的地址。
+      zh-CN: 内核在 node-1 上就把 Service 的地址换成了 Pod 的地址。
     goal: &answered
       ran: { command: wget, exitCode: 0 }
 

@@ -18,7 +18,7 @@ stops:
   - name: { en: Even idle machines report, zh-CN: 闲着的机器也要汇报 }
     text:
       en: 'Imagine a manager whose staff each ring every ten seconds, just to say “I am still here”. A cluster works like that. Each machine, or **node**, sends such a **heartbeat** to [the API server](#load-server), the program that takes every request. [These nodes](#load-nodes) run nothing of ours. Add some, and watch the pile of one minute’s messages grow.'
-      zh-CN: 想象一位经理，手下每个人每隔十秒就打来电话，只为说一句“我还在”。集群就是这样工作的。每台机器（**节点**）都要把这样的**心跳**发给 [API 服务器](#load-server)，也就是接收所有请求的那个程序。[这些节点](#load-nodes)上没有运行我们的任何程序。加几个节点，看看一分钟的消息会堆多高。
+      zh-CN: 想象一位经理，手下每个人每隔十秒就打来电话，只为说一句“我还在”。集群就是这样工作的。每台机器（**节点**）都要把这样的**心跳**发给 [API 服务器](#load-server)，也就是接收所有请求的那个程序。[这些节点](#load-nodes)上没有运行我们的任何程序。加几个节点，看看一分钟会有多少条消息。
     keywords: [heartbeat, 心跳]
     knobs:
       - { name: nodes, label: { en: Nodes, zh-CN: 节点数 }, min: 2, max: 8, start: 4 }
@@ -47,7 +47,7 @@ stops:
   - name: { en: Only changes are sent, zh-CN: 只发送变化 }
     text:
       en: Nodes must also learn what to run. If each kept asking, the pile would be far higher. Instead, a node keeps a **watch** open, a connection on which [the API server](#load-server) sends only the changes that concern it. We start one program, in a **pod**, and only [one node](#load-nodes) hears of it. But a **Service**, a common address for pods, must work everywhere, so every node is told.
-      zh-CN: 节点还得知道自己该运行什么。如果每个节点都反复来问，消息会多得多。所以节点保持着一个 **watch** 连接，[API 服务器](#load-server)只通过它推送与该节点有关的变化。我们用一个 **Pod** 启动一个程序，只有[一个节点](#load-nodes)收到了消息。而 **Service** 是一组 Pod 的共同地址，必须处处可用，所以每个节点都会收到通知。
+      zh-CN: 节点还得知道自己该运行什么。如果每个节点都反复来问，消息会多得多。所以节点保持着一条**监视**连接，[API 服务器](#load-server)只通过它推送与该节点有关的变化。我们启动一个 **Pod** 来运行程序，只有[一个节点](#load-nodes)收到了消息。而 **Service** 是一组 Pod 的共同地址，必须处处可用，所以每个节点都会收到通知。
     keywords: [watch, polling, 轮询]
     label: { en: Start a pod, zh-CN: 启动一个 Pod }
     do:
@@ -74,7 +74,7 @@ stops:
   - name: { en: API servers can be added, zh-CN: API 服务器可以增加 }
     text:
       en: An API server keeps no data of its own, so several can work side by side. This cluster has three, of which we had stopped two. We start a second, and double the nodes. [The new nodes](#load-nodes) connect to the server with the fewest clients, so [the first one’s pile](#load-server) stays about as high as it was. Joining takes many messages, but a minute later the two piles are even.
-      zh-CN: API 服务器自己不保存数据，所以可以几个同时工作。这个集群有三个，之前我们停掉了其中两个。现在启动第二个，再把节点增加一倍。[新节点](#load-nodes)会连到客户端最少的服务器上，所以[第一个服务器的消息](#load-server)基本没有变多。节点加入时消息很多，但一分钟后两堆就差不多高了。
+      zh-CN: API 服务器自己不保存数据，所以可以多个同时工作。这个集群有三个，之前我们停掉了其中两个。现在启动第二个，再把节点增加一倍。[新节点](#load-nodes)会连到客户端最少的服务器上，所以[第一个服务器的消息](#load-server)基本没有变多。节点加入时消息很多，但一分钟后两边就差不多了。
     do:
       - fault: { type: componentStart, component: kube-apiserver/cp-2 }
       - fault: { type: nodeAdd, node: { name: node-5 } }
@@ -93,7 +93,7 @@ stops:
   - name: { en: One scheduler works, zh-CN: 只有一个调度器在工作 }
     text:
       en: Not every part can share its work. The **scheduler** chooses a node for each new pod, and two of them could give away the same free room. So of [our three](kube-scheduler/*), only the one with the star works. The others are **standbys**, which wait in case it fails. We ask for three more pods, and that one scheduler places them all, one after another.
-      zh-CN: 并不是每个组件都能分摊工作。**调度器**负责给每个新 Pod 挑选节点，如果两个同时工作，就可能把同一块空位分出去两次。所以[三个调度器](kube-scheduler/*)里只有带星号的那个在工作，其余的是**备用实例**，等它出故障才接手。我们再要三个 Pod，它们全由这一个调度器逐个安排。
+      zh-CN: 并不是每个组件都能分摊工作。**调度器**负责给每个新 Pod 挑选节点，如果两个同时工作，就可能把同一份资源分出去两次。所以[三个调度器](kube-scheduler/*)里只有带星号的那个在工作，其余的是**备用实例**，等它出故障才接手。我们再加三个 Pod，它们全由这一个调度器逐个安排。
     keywords: [standby]
     poll:
       question: { en: 'Three schedulers run, and three new pods need a node. How many schedulers place them?', zh-CN: 三个调度器都在运行，有三个新 Pod 等着分配节点。会有几个调度器来处理？ }
@@ -104,9 +104,9 @@ stops:
       right: 0
       whyNot:
         - en: Even two schedulers working at once could give the same free room to different pods.
-          zh-CN: 哪怕只有两个调度器同时工作，也可能把同一块空位分给不同的 Pod。
+          zh-CN: 哪怕只有两个调度器同时工作，也可能把同一份资源分给不同的 Pod。
         - en: The extra schedulers do not share the work. They only wait in case the working one fails.
-          zh-CN: 多出来的调度器并不分摊工作，只在工作的那个出故障时才接手。
+          zh-CN: 多出来的调度器并不分摊工作，只在当前那个出故障时才接手。
     do:
       - fault: { type: componentStart, component: kube-apiserver/cp-3 }
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
@@ -124,7 +124,7 @@ stops:
   - name: { en: One database for all, zh-CN: 大家共用一个数据库 }
     text:
       en: In the end every change, and every heartbeat, is written to one database, [etcd](etcd/*). Each of its three members keeps all the data, and a write counts only once a **majority** has it. We stop one member and save a setting, which the other two must both store. More members make etcd safer, but no faster. So beyond a few thousand nodes, people build several clusters.
-      zh-CN: 所有的变化，包括每一次心跳，最后都要写进同一个数据库 [etcd](etcd/*)。它的三个成员各自保存全部数据，一次写入要等**多数**成员都存好才算数。我们停掉一个成员，再保存一项设置，剩下的两个都得把它存下来。成员多了，etcd 会更可靠，却不会更快。所以节点多到几千个以上时，人们会改建多个集群。
+      zh-CN: 所有的变化，包括每一次心跳，最后都要写进同一个数据库 [etcd](etcd/*)。它的三个成员各自保存全部数据，一次写入要等**多数**成员都存好才算数。我们停掉一个成员，再保存一项设置，剩下的两个都得把它存下来。成员多了，etcd 会更可靠，却不会更快。所以节点超过几千个时，通常会改用多个集群。
     keywords: [majority, scalability, 可扩展性]
     do:
       - fault: { type: componentStop, component: etcd/cp-3 }
@@ -154,7 +154,7 @@ quiz:
       because: { en: Each member stores every write., zh-CN: 每个成员都要保存每一次写入。 }
     - text: { en: The API server, zh-CN: API 服务器 }
       right: true
-      because: { en: 'It keeps no data, so any copy can answer any client.', zh-CN: 它不保存数据，任何一个实例都能应答任何客户端。 }
+      because: { en: 'It keeps no data, so any copy can answer any client.', zh-CN: 它不保存数据，任何一个实例都能响应任何客户端。 }
     - text: { en: The scheduler, zh-CN: 调度器 }
       because: { en: 'Only one works, and the others wait.', zh-CN: 只有一个在工作，其余的都在等待。 }
 lesson: high-availability

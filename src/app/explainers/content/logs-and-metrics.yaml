@@ -6,7 +6,7 @@ wordings:
   zh-CN: [如何收集集群的日志, EFK 日志方案的原理, 容器日志保存在哪里, 如何监控 Kubernetes 集群, metrics-server 的作用, Heapster 是什么, 如何查看 Pod 的资源用量]
 answer:
   en: Each machine keeps what its programs print, and measures what they use. To keep a container’s log for longer, an agent on every node, such as Fluentd, ships it to a store such as Elasticsearch. Each kubelet also measures CPU and memory, and metrics-server collects the latest values for `kubectl top` and autoscalers.
-  zh-CN: 每台机器都会存下程序打印的内容，并测量它们的用量。容器的日志要长期保存，就在每个节点上运行 Fluentd 等采集程序，把日志送到 Elasticsearch 等存储中。CPU 和内存用量由各节点的 kubelet 测量，metrics-server 汇总最新值，供 `kubectl top` 和自动扩缩使用。
+  zh-CN: 每台机器都会保存程序的输出，并测量程序的资源用量。容器的日志要长期保存，就在每个节点上运行 Fluentd 等采集程序，把日志送到 Elasticsearch 等存储中。CPU 和内存用量由各节点的 kubelet 测量，metrics-server 汇总最新值，供 `kubectl top` 和自动扩缩使用。
 
 cluster: { nodes: 2 }
 files:
@@ -56,7 +56,7 @@ stops:
   - name: { en: A log is a file on a node, zh-CN: 日志是节点上的文件 }
     text:
       en: A payment has failed, and you want to know what the program said. It only prints, to its **standard output**, and the container runtime writes each line into [a file on the node](#logs-file). Watch us ask for the log of [the pod](pods/default/pay) `pay`. The kubelet, the agent on [its node](#logs-node-node-2), reads that file and returns [the line](#chapter-output).
-      zh-CN: 一笔付款失败了，你想知道程序当时说了什么。程序只管往**标准输出**打印，容器运行时会把每一行写进[节点上的文件](#logs-file)。看，我们查看 [pay 这个 Pod](pods/default/pay) 的日志：[它所在节点](#logs-node-node-2)的代理程序 kubelet 读取该文件，返回了[这一行](#chapter-output)。
+      zh-CN: 一笔付款失败了，你想知道程序当时的输出。程序只管往**标准输出**打印，容器运行时会把每一行写进[节点上的文件](#logs-file)。看，我们查看 [pay 这个 Pod](pods/default/pay) 的日志：[它所在节点](#logs-node-node-2)的代理程序 kubelet 读取该文件，返回了[这一行](#chapter-output)。
     keywords: [stdout, kubectl logs]
     do:
       - apply: shop.yaml
@@ -66,7 +66,7 @@ stops:
     subject: [logFile:pay]
     says:
       en: kubectl logs reads a file on the pod’s node. There is no other copy.
-      zh-CN: kubectl logs 读的是 Pod 所在节点上的文件，别处没有副本。
+      zh-CN: kubectl logs 读的是 Pod 所在节点上的文件，别处没有保存。
     goal:
       ran: { command: logs, output: { contains: card declined } }
 
@@ -93,13 +93,13 @@ stops:
     poll:
       question: { en: We delete the pod pay. What does kubectl logs show then?, zh-CN: 删除 pay 这个 Pod 之后，kubectl logs 会显示什么？ }
       options:
-        - { en: The copy in Elasticsearch, zh-CN: Elasticsearch 里的副本 }
+        - { en: The copy in Elasticsearch, zh-CN: Elasticsearch 里的记录 }
         - { en: The file on its node, zh-CN: 节点上的文件 }
-        - { en: An error, zh-CN: 一条错误 }
+        - { en: An error, zh-CN: 错误信息 }
       right: 2
       whyNot:
         - en: The copy is still there, but kubectl logs reads only from the pod’s node, and never from Elasticsearch.
-          zh-CN: 副本确实还在，但 kubectl logs 只从 Pod 所在的节点读取，不会去查 Elasticsearch。
+          zh-CN: 记录确实还在，但 kubectl logs 只从 Pod 所在的节点读取，不会去查 Elasticsearch。
         - en: The file on the node is deleted together with the pod.
           zh-CN: 节点上的文件会随 Pod 一起删除。
     do:
@@ -135,7 +135,7 @@ stops:
   - name: { en: Who reads the metrics, zh-CN: 谁在使用指标 }
     text:
       en: '[Autoscalers](#metrics-autoscaler) and [kubectl top](#metrics-top) ask [the API server](#metrics-api), which passes the question to [metrics-server](#metrics-server). That is an add-on, and many clusters start without it. It keeps only the latest values, so for a long history and alerts you add a monitoring system such as **Prometheus**, which is not simulated here.'
-      zh-CN: '[自动扩缩器](#metrics-autoscaler)和 [kubectl top](#metrics-top) 向 [API 服务器](#metrics-api)查询，再由它转给 [metrics-server](#metrics-server)。后者是插件，很多集群默认没有安装。它只保留最新的数值，要看长期历史、做告警，还得用 **Prometheus** 等监控系统，这里没有模拟。'
+      zh-CN: '[自动扩缩器](#metrics-autoscaler)和 [kubectl top](#metrics-top) 向 [API 服务器](#metrics-api)查询，后者再转给 [metrics-server](#metrics-server)。这是个插件，很多集群默认没有安装。它只保留最新的数值，要看长期历史、做告警，还得用 **Prometheus** 等监控系统，这里没有模拟。'
     keywords: [kubectl top, Metrics API not available]
     label: { en: With metrics-server, zh-CN: 有 metrics-server }
     do:

@@ -9,7 +9,7 @@ wordings:
   zh-CN: [什么是微服务, 单体应用和微服务的区别, 微服务有什么缺点, 什么是 DevOps, 应用为什么要上云]
 answer:
   en: One large program has to be copied whole and fails whole, while several small ones can grow, change and fail separately. The price is calls that can fail, and many more programs to place and keep running. Kubernetes takes over that placing and restarting.
-  zh-CN: 一个大程序只能整个复制，出了故障也是整个停掉；拆成几个小程序，就能各自扩容、各自更新，故障也互不牵连。代价是程序之间的调用可能失败，要安置和照看的程序也多得多。安置和重启这些事，正是 Kubernetes 替你做的。
+  zh-CN: 一个大程序只能整个复制，出了故障也是整个停掉；拆成几个小程序，就能各自扩容、各自更新，故障也互不牵连。代价是程序之间的调用可能失败，要调度和维护的程序也多得多。调度和重启这些事，正是 Kubernetes 替你做的。
 
 cluster: { nodes: 3 }
 files:
@@ -138,10 +138,10 @@ stops:
   - name: { en: One large program, zh-CN: 一个大程序 }
     text:
       en: An online shop has three parts, for search, checkout and reviews, and each needs one processor, or CPU. Here they are all one program, a **monolith**. Before a sale only search gets busy, but the only way to get more of it is to copy [the whole shop](pods/default/whole-shop-*). Each running copy is called a **pod**, and the **scheduler** puts it on a machine, a **node**. Move the slider, and see how fast the nodes fill up.
-      zh-CN: 一家网店有搜索、结账和评论三个部分，各需要一个处理器（CPU）。这里它们写在同一个程序里，这叫**单体应用**。大促之前只有搜索变忙了，可是想多要一份搜索，就只能把[整个网店](pods/default/whole-shop-*)复制一份。每个运行中的副本叫 **Pod**，由**调度器**安排到某台机器（**节点**）上。拖动滑块，看看节点多快就被占满。
+      zh-CN: 一家网店有搜索、结账和评论三个部分，各需要一个处理器（CPU）。这里它们写在同一个程序里，这叫**单体应用**。大促之前只有搜索变忙了，可要给搜索加个副本，就只能把[整个网店](pods/default/whole-shop-*)复制一份。每个运行中的副本叫 **Pod**，由**调度器**安排到某台机器（**节点**）上。拖动滑块，看看节点多快就被占满。
     keywords: [monolith, 单体]
     knobs:
-      - { name: shops, label: { en: Copies of search that we need, zh-CN: 需要几份搜索 }, min: 1, max: 4, start: 3 }
+      - { name: shops, label: { en: Copies of search that we need, zh-CN: 搜索的副本数 }, min: 1, max: 4, start: 3 }
     do:
       - apply: shop.yaml
     play: [schedule]
@@ -150,7 +150,7 @@ stops:
     subject: [pods/default/whole-shop-*]
     says:
       en: Three copies of search mean three whole shops, and each takes most of a machine.
-      zh-CN: 要三份搜索，就得运行三个完整的网店，每个都占去大半台机器。
+      zh-CN: 搜索要三个副本，就得运行三套网店，每套都占大半台机器。
     goal:
       objects: { kind: deployment, name: whole-shop, where: { status.readyReplicas: 3 } }
     measures:
@@ -158,13 +158,13 @@ stops:
       waiting: { output: 'kubectl get pods --field-selector=status.phase=Pending -o name' }
     results:
       - seen: { waiting: null }
-        says: { en: 'Each copy takes 3 CPUs, although search needs only one. We run $SEEN(running).', zh-CN: 搜索只需要 1 个 CPU，每份副本却要占 3 个。现在运行着 $SEEN(running) 份。 }
-      - says: { en: 'Only $SEEN(running) copies fit. The next one needs another machine.', zh-CN: 只放得下 $SEEN(running) 份，再多一份就得添机器。 }
+        says: { en: 'Each copy takes 3 CPUs, although search needs only one. We run $SEEN(running).', zh-CN: 搜索只需要 1 个 CPU，每个副本却要占 3 个。现有 $SEEN(running) 个副本运行。 }
+      - says: { en: 'Only $SEEN(running) copies fit. The next one needs another machine.', zh-CN: 只放得下 $SEEN(running) 个副本，再多就得添机器。 }
 
   - name: { en: One bug stops everything, zh-CN: 一处出错，全部停摆 }
     text:
       en: The people who write the reviews release version 2, with a bug that crashes the program after a few seconds. It is the same program that searches and takes payments. So [every copy](pods/default/whole-shop-*) goes down again and again. At the shop’s address, its **Service**, [visitors](#lanes) who only wanted to pay are turned away too.
-      zh-CN: 负责评论的同事发布了第 2 版，里面有个错误，程序运行几秒就会崩溃。可搜索和收款也是这同一个程序。于是[每个副本](pods/default/whole-shop-*)都一次次地倒下。只想付款的[访客](#lanes)来到网店的地址（**Service**），也被挡在了门外。
+      zh-CN: 负责评论的同事发布了第 2 版，里面有个错误，程序运行几秒就会崩溃。可搜索和结账也在这个程序里。于是[每个副本](pods/default/whole-shop-*)都反复崩溃。只想付款的[访客](#lanes)来到网店的地址（**Service**），也被挡在了门外。
     do:
       - visitors: { service: whole-shop, rate: 5 }
       - apply: shop.yaml
@@ -184,9 +184,9 @@ stops:
   - name: { en: Three small programs, zh-CN: 三个小程序 }
     text:
       en: Now we run the same shop as three programs, called **microservices**. Each can be copied alone. Three copies of [search](pods/default/search-*), with one each of [checkout](pods/default/checkout-*) and [reviews](pods/default/reviews-*), take five CPUs, where the monolith took nine.
-      zh-CN: 现在把同一家网店拆成三个程序，这叫**微服务**。每个程序都可以单独复制。三份[搜索](pods/default/search-*)，加上各一份[结账](pods/default/checkout-*)和[评论](pods/default/reviews-*)，一共只占 5 个 CPU，而单体应用要占 9 个。
+      zh-CN: 现在把同一家网店拆成三个程序，这叫**微服务**。每个程序都可以单独复制。[搜索](pods/default/search-*)三个副本，[结账](pods/default/checkout-*)和[评论](pods/default/reviews-*)各一个，一共只占 5 个 CPU，而单体应用要占 9 个。
     knobs:
-      - { name: searches, label: { en: Copies of search that we need, zh-CN: 需要几份搜索 }, min: 1, max: 7, start: 3 }
+      - { name: searches, label: { en: Copies of search that we need, zh-CN: 搜索的副本数 }, min: 1, max: 7, start: 3 }
     do:
       - visitors: { service: whole-shop, rate: 0 }
       - run: kubectl delete -f shop.yaml
@@ -198,20 +198,20 @@ stops:
     subject: [pods/default/search-*]
     says:
       en: Only search is copied, so the same machines have room to spare.
-      zh-CN: 只有搜索被复制，同样的机器还空出不少位置。
+      zh-CN: 只给搜索加副本，同样的机器还有不少余量。
     goal:
       objects: { kind: pods, count: 5, where: { 'status.conditions[type=Ready].status': 'True' } }
     measures:
       running: { output: 'kubectl get deployment search -o jsonpath={.status.readyReplicas}' }
     results:
-      - says: { en: 'The same machines run $SEEN(running|copy|copies) of search, at one CPU each.', zh-CN: 同样的机器上运行着 $SEEN(running) 份搜索，每份只占 1 个 CPU。 }
+      - says: { en: 'The same machines run $SEEN(running|copy|copies) of search, at one CPU each.', zh-CN: 同样的机器运行着 $SEEN(running) 个搜索副本，各占 1 个 CPU。 }
 
   - name: { en: The same bug again, zh-CN: 同样的错误再来一次 }
     text:
       en: Each program is also updated alone. The same faulty version 2 now replaces only [reviews](pods/default/reviews-*), and only that crashes. [Search](pods/default/search-*) and [checkout](pods/default/checkout-*) were not even restarted, and [the visitors](#lanes) go on paying.
       zh-CN: 每个程序也可以单独更新。同样有错的第 2 版，这次只替换了[评论](pods/default/reviews-*)，崩溃的也只有它。[搜索](pods/default/search-*)和[结账](pods/default/checkout-*)连重启都不用，[访客](#lanes)照常付款。
     poll:
-      question: { en: The reviews get the same bug again. What stops?, zh-CN: 评论部分又出了同样的错误，什么会停？ }
+      question: { en: The reviews get the same bug again. What stops?, zh-CN: 评论部分又出了同样的错误，哪些会停？ }
       options:
         - { en: The whole shop, zh-CN: 整个网店 }
         - { en: Only the reviews, zh-CN: 只有评论 }
@@ -269,10 +269,10 @@ stops:
         goal:
           traffic: { service: checkout, failed: { max: 0 } }
 
-  - name: { en: Too many to look after, zh-CN: 多到照看不过来 }
+  - name: { en: Too many to look after, zh-CN: 多到管不过来 }
     text:
       en: A real shop may have hundreds of copies, too many to place and restart by hand. That is the work of Kubernetes. With search back, we power off [a machine](nodes//node-1), and it makes up for the lost copies with [new ones](newPods) on the others. Two more changes came with microservices. Companies moved from their own machines to the **cloud**, where machines are rented as needed. And rare, large releases gave way to **DevOps**, in which one team writes a program, releases it often and runs it.
-      zh-CN: 真实的网店可能有几百个副本，靠人工安置和重启根本忙不过来，这正是 Kubernetes 的工作。搜索恢复后，我们给[一台机器](nodes//node-1)断电，它就在其他机器上用[新的副本](newPods)补上了缺口。与微服务一同到来的还有两个变化。企业从自购机器转向了按需租用的**云**。难得一次的大发布也让位于 **DevOps**：同一个团队负责开发、频繁发布和运维。
+      zh-CN: 真实的网店可能有几百个副本，靠人工调度和重启根本忙不过来，这正是 Kubernetes 的工作。搜索恢复后，我们给[一台机器](nodes//node-1)断电，Kubernetes 就在别处补上了[新副本](newPods)。伴随微服务的还有两个变化。企业从自购机器转向了按需租用的**云**。低频的大版本发布也让位于 **DevOps**：同一个团队负责开发、频繁发布和运维。
     keywords: [DevOps, cloud, 云计算]
     do:
       - visitors: { service: checkout, rate: 0 }
@@ -294,7 +294,7 @@ table:
   - [{ en: One part is busy, zh-CN: 某部分很忙 }, { en: Copy everything, zh-CN: 整个复制 }, { en: Copy that part, zh-CN: 只复制那部分 }]
   - [{ en: One part crashes, zh-CN: 某部分崩溃 }, { en: Everything stops, zh-CN: 全部停止 }, { en: It and its callers fail, zh-CN: 它和调用它的部分失败 }]
   - [{ en: A call between parts, zh-CN: 各部分之间的调用 }, { en: Stays in the program, zh-CN: 在程序内部完成 }, { en: Crosses the network, zh-CN: 要经过网络 }]
-  - [{ en: Programs to look after, zh-CN: 要照看的程序 }, { en: One, zh-CN: 一个 }, { en: Many, zh-CN: 很多 }]
+  - [{ en: Programs to look after, zh-CN: 要维护的程序 }, { en: One, zh-CN: 一个 }, { en: Many, zh-CN: 很多 }]
 
 quiz:
   stop: 5

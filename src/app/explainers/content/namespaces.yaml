@@ -6,7 +6,7 @@ wordings:
   zh-CN: [命名空间的作用, 集群默认有哪些命名空间, 多个团队如何共用集群, 什么是资源配额 ResourceQuota, 不同命名空间的 Pod 能互通吗, 哪些资源不属于命名空间, 如何限制命名空间的 CPU 和内存]
 answer:
   en: It separates the names, budgets and permissions of teams or projects, but not their network or their machines. An object’s name need be unique only within its namespace, and quotas and permissions can be set for each. Some objects, such as nodes and PersistentVolumes, belong to no namespace.
-  zh-CN: 它把各个团队或项目的名字、额度和权限分开，但既不隔离网络，也不隔离机器。对象的名字只需在命名空间（Namespace）内唯一，配额和权限也可以按命名空间设置。节点、PV 等对象不属于任何命名空间。
+  zh-CN: 它把各团队或项目的对象名、配额和权限分开，但既不隔离网络，也不隔离机器。对象的名字只需在命名空间（Namespace）内唯一，配额和权限也可以按命名空间设置。节点、PV 等对象不属于任何命名空间。
 
 cluster: { nodes: 2 }
 files:
@@ -62,7 +62,7 @@ stops:
   - name: { en: Groups of objects, zh-CN: 给对象分组 }
     text:
       en: 'Two teams share a cluster, and both want to call something `web`. So each gets a folder for its objects, a **namespace**: [dev](#cluster-namespace:name=dev) and [prod](#cluster-namespace:name=prod). Find [the four built-in ones](#chapter-output) in the list. `default` is used when you name none, `kube-system` holds Kubernetes’ own components, `kube-public` is for public information, and `kube-node-lease` for the nodes’ heartbeats.'
-      zh-CN: 两个团队共用一个集群，都想用 `web` 这个名字。那就各给一个存放对象的文件夹，即**命名空间**：[dev](#cluster-namespace:name=dev) 和 [prod](#cluster-namespace:name=prod)。在列表里找找[自带的四个](#chapter-output)：不指定时用 `default`，`kube-system` 放 Kubernetes 自己的组件，`kube-public` 放公开信息，`kube-node-lease` 放节点的心跳。
+      zh-CN: 两个团队共用一个集群，都想用 `web` 这个名字。那就各分一个存放对象的文件夹，即**命名空间**：[dev](#cluster-namespace:name=dev) 和 [prod](#cluster-namespace:name=prod)。在列表里找找[自带的四个](#chapter-output)：不指定时用 `default`，`kube-system` 放 Kubernetes 自己的组件，`kube-public` 放公开信息，`kube-node-lease` 放节点的心跳。
     keywords: [kube-system, kube-public, kube-node-lease, ns, 名称空间, 名字空间]
     do:
       - run: kubectl get namespaces --no-headers
@@ -216,7 +216,7 @@ quiz:
     - text: { en: 'No, each namespace has its own nodes', zh-CN: 不会，各命名空间有自己的节点 }
       because: { en: Nodes belong to the whole cluster., zh-CN: 节点属于整个集群。 }
     - text: { en: 'No, each namespace gets an equal share', zh-CN: 不会，各命名空间平分资源 }
-      because: { en: 'A namespace reserves nothing, and has no quota until you add one.', zh-CN: 命名空间不预留资源，不设置就没有配额。 }
+      because: { en: 'A namespace reserves nothing, and has no quota until you add one.', zh-CN: 命名空间不预留资源，默认也没有配额。 }
     - text: { en: 'Yes, if they share a node', zh-CN: 会，如果在同一节点上 }
       right: true
       because: { en: Pods of all namespaces use the same machines’ memory., zh-CN: 各命名空间的 Pod 用的是同一批机器的内存。 }

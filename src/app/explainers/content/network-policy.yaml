@@ -6,7 +6,7 @@ wordings:
   zh-CN: [NetworkPolicy 的作用和原理, 什么是网络策略, 如何限制 Pod 之间的访问, 如何默认拒绝所有流量, 入站规则和出站规则的区别]
 answer:
   en: 'By default they are not: any of them can connect to any other. Once a NetworkPolicy selects a pod for ingress or egress, only the connections that some policy allows pass in that direction, although its own node can always reach it. Rules name pods, namespaces or IP ranges, and ports, and the network plugin must enforce them.'
-  zh-CN: 默认没有隔离，谁都能访问谁。Pod 一旦被 NetworkPolicy（网络策略）选中，在策略所管的入站或出站方向上，就只有被某条策略允许的连接才能通过，但它所在的节点总能连进来。规则按 Pod、命名空间或网段以及端口来放行，并且要靠网络插件来执行。
+  zh-CN: 默认没有隔离，谁都能访问谁。Pod 一旦被 NetworkPolicy（网络策略）选中，在策略所管的入站或出站方向上，就只有被某条策略允许的连接才能通过，但来自所在节点的连接除外。规则按 Pod、命名空间或网段以及端口来放行，并且要靠网络插件来执行。
 
 cluster: { nodes: 2, options: { network.plugin: calico } }
 files:
@@ -140,7 +140,7 @@ stops:
   - name: { en: Open by default, zh-CN: 默认全部放行 }
     text:
       en: 'Only [your shop](pods/default/shop) should be able to call [your back end](pods/default/api), an API. Watch [an unrelated pod](pods/default/guest) try: the API answers, because the pod network starts out open, even between namespaces. Anyone who broke into one pod could reach all the others in the same way.'
-      zh-CN: 你的[后端 API](pods/default/api) 本来只该让[商店](pods/default/shop)调用。看看[一个不相干的 Pod](pods/default/guest) 来访问会怎样：API 照样应答，因为 Pod 网络一开始是完全开放的，跨命名空间也不例外。也就是说，只要一个 Pod 被入侵，其余的就都能被访问到。
+      zh-CN: 你的[后端 API](pods/default/api) 本来只该让[网店](pods/default/shop)调用。看看[一个不相干的 Pod](pods/default/guest) 来访问会怎样：API 照样响应，因为 Pod 网络一开始是完全开放的，跨命名空间也不例外。也就是说，只要一个 Pod 被入侵，入侵者就能访问其余的。
     do:
       - &fromGuest
         run: kubectl exec guest -- wget -qO- -T 3 api
@@ -156,7 +156,7 @@ stops:
   - name: { en: Isolate a pod, zh-CN: 隔离一个 Pod }
     text:
       en: 'A **NetworkPolicy** selects pods by their labels, and lists the connections that they may have. Ours selects the API and covers **ingress**, which means incoming connections, but it lists none. The view draws this as [a wall](#cluster-policy). Now even the call from [the shop](pods/default/shop) times out. Only the API’s own node can still connect, as the kubelet does for its probes. To deny by default, write `podSelector: {}`, which selects every pod in the namespace.'
-      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，视图中把它画成[一堵墙](#cluster-policy)。现在连[商店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
+      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，视图中把它画成[一堵墙](#cluster-policy)。现在连[网店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
     keywords: [default deny, deny all, podSelector, download timed out, 默认拒绝]
     label: { en: only the API, zh-CN: 只选中 API }
     do:
@@ -199,7 +199,7 @@ stops:
       zh-CN: 再加一条策略，给带 `app=shop` 标签的 Pod 开[一个口子](#cluster-policy)。端口要写 Pod 的 8080，而不是 Service 的端口。两条策略不会冲突，因为规则只有“允许”一种：只要有一条匹配就放行，响应也总能返回。
     keywords: [allow list, 白名单]
     poll:
-      question: { en: 'One policy allows nothing, and another allows the shop. Does its call pass?', zh-CN: 一条策略什么都不放行，另一条放行商店。商店的请求能通过吗？ }
+      question: { en: 'One policy allows nothing, and another allows the shop. Does its call pass?', zh-CN: 一条策略什么都不放行，另一条放行网店。网店的请求能通过吗？ }
       options:
         - { en: 'No, the stricter one wins', zh-CN: 不能，以更严格的为准 }
         - { en: 'Yes, policies add up', zh-CN: 能，策略是叠加的 }
@@ -223,7 +223,7 @@ stops:
     play: [policy_someIngress]
     says:
       en: The shop has the label that the rule names, so its call passes.
-      zh-CN: 商店带有规则要求的标签，请求通过了。
+      zh-CN: 网店带有规则要求的标签，请求通过了。
     goal: *answered
     choices:
       - label: { en: from guest, zh-CN: 从 guest 访问 }
@@ -239,7 +239,7 @@ stops:
   - name: { en: Who enforces it, zh-CN: 由谁来执行 }
     text:
       en: 'Kubernetes itself only stores policies. The **network plugin**, here Calico, turns them into packet filters on each node. We follow a packet from [the guest](pods/default/guest): it travels all the way to node-2, and [is dropped there](#cluster-leg-policy). With a plugin that has no such filters, such as Flannel on its own, policies silently do nothing.'
-      zh-CN: Kubernetes 自己只保存策略，把它变成各节点上过滤规则的是**网络插件**，这里是 Calico。跟踪 [guest](pods/default/guest) 发出的数据包：它一路到达 node-2，才[在那里被丢弃](#cluster-leg-policy)。如果插件没有这项功能，比如单独使用的 Flannel，策略就不起作用，也不会报错。
+      zh-CN: Kubernetes 自己只保存策略，由**网络插件**（这里是 Calico）把它变成各节点的过滤规则。跟踪 [guest](pods/default/guest) 发出的数据包：它一路到达 node-2，才[在那里被丢弃](#cluster-leg-policy)。如果插件没有这项功能，比如单独使用的 Flannel，策略就不起作用，也不会报错。
     keywords: [Calico, policy has no effect, 策略不生效]
     do: [*fromGuest]
     view: { name: cluster, layers: [labels, pod-network], without: [lanes, addresses] }
@@ -252,7 +252,7 @@ stops:
   - name: { en: Outgoing connections, zh-CN: 出站连接 }
     text:
       en: A policy can also limit **egress**, the connections that a pod opens. We let [the shop](pods/default/shop) call the API, and here lies a common trap. To find the name `api`, the shop must first ask [DNS](#cluster-dns), and that is outgoing traffic too. The call works only if port 53 is also allowed.
-      zh-CN: 策略也能限制**出站**（Egress），即 Pod 主动发起的连接。我们允许[商店](pods/default/shop)访问 API，这里有个常见的坑：要找到 `api` 这个名字，得先查询 [DNS](#cluster-dns)，而这也是出站流量。只有同时放行 53 端口，请求才能成功。
+      zh-CN: 策略也能限制**出站**（Egress），即 Pod 主动发起的连接。我们允许[网店](pods/default/shop)访问 API，这里有个常见的坑：要解析 `api` 这个名字，得先查询 [DNS](#cluster-dns)，而这也是出站流量。只有同时放行 53 端口，请求才能成功。
     keywords: [egress, port 53, 出站]
     label: { en: only the API, zh-CN: 只放行 API }
     do: [{ apply: egress.yaml }, *fromShop]
@@ -267,7 +267,7 @@ stops:
     play: [policy_someEgress]
     says:
       en: The policy also blocks DNS, so the shop cannot look up the API’s name.
-      zh-CN: 策略把 DNS 也挡住了，商店解析不了 API 的名字。
+      zh-CN: 策略把 DNS 也挡住了，网店解析不了 API 的名字。
     goal:
       ran: { command: wget, output: { contains: bad address } }
     choices:
@@ -321,7 +321,7 @@ stops:
     subject: [pods/default/payments]
     says:
       en: The wall stands around the shop, so the guest still reaches payments.
-      zh-CN: 墙围住的是商店，guest 照样能访问 payments。
+      zh-CN: 墙围住的是网店，guest 照样能访问 payments。
     goal:
       ran: { command: wget, output: { contains: 'Hostname: payments' } }
     measures:
@@ -331,13 +331,13 @@ stops:
         says: { en: 'The call from $KNOB(caller) to $KNOB(called) is dropped.', zh-CN: $KNOB(caller) 发给 $KNOB(called) 的请求被丢弃了。 }
       - says: { en: 'The call from $KNOB(caller) reaches $SEEN(server).', zh-CN: $KNOB(caller) 的请求到达了 $SEEN(server)。 }
     turn:
-      ask: { en: 'let only the shop reach payments, and keep the API open.', zh-CN: 只让商店访问 payments，同时保持 API 开放。 }
+      ask: { en: 'let only the shop reach payments, and keep the API open.', zh-CN: 只让网店访问 payments，同时保持 API 开放。 }
       goal:
         - connects: { from: app=shop, to: payments, port: 80 }
         - connects: { from: app=guest, to: payments, port: 80, blocked: true }
         - connects: { from: app=guest, to: api, port: 80 }
       parts:
-        goal1: { en: 'shop reaches payments', zh-CN: '商店能访问 payments' }
+        goal1: { en: 'shop reaches payments', zh-CN: '网店能访问 payments' }
         goal2: { en: 'guest does not', zh-CN: 'guest 不能' }
         goal3: { en: 'guest reaches api', zh-CN: 'guest 能访问 api' }
       solution: { selected: payments, admitted: shop }

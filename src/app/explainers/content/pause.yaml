@@ -112,7 +112,7 @@ stops:
         says: { en: 'Nothing was restarted, and the address is still $SEEN(address).', zh-CN: 没有容器重启，地址仍是 $SEEN(address)。 }
       - goal: *firstAddress
         says: { en: 'Restarted: $KNOB(victims). The sandbox has lasted, so the address is still $SEEN(address).', zh-CN: $KNOB(victims) 重启了，但沙箱还在，所以地址仍是 $SEEN(address)。 }
-      - says: { en: 'Both containers start again in a new sandbox, at $SEEN(address).', zh-CN: 两个容器都要在新沙箱里重启，地址变成了 $SEEN(address)。 }
+      - says: { en: 'Both containers start again in a new sandbox, at $SEEN(address).', zh-CN: 两个容器都在新沙箱里重启了，地址变成了 $SEEN(address)。 }
     turn:
       ask: { en: 'restart both containers, but keep the address.', zh-CN: 让两个容器都重启，同时保住原来的地址。 }
       seen: { app: { min: 2 }, shell: { min: 1 } }
@@ -126,7 +126,7 @@ stops:
   - name: { en: A zombie, zh-CN: 僵尸进程 }
     text:
       en: A process that has ended remains as a **zombie** until its parent collects its exit code. If the parent is gone, that duty passes to the first process, **PID 1**. In Kubernetes 1.7 that could be pause, but since 1.8 each container has its own by default. We leave a short-lived process behind in `shell`. PID 1 there never collects it, so [the zombie](#process-sleep:state=Z) stays and uses up a process ID.
-      zh-CN: 进程结束后，要等父进程取走退出码才会消失，在此之前它就是**僵尸进程**。如果父进程先退出，这件事就归 **1 号进程**管。在 Kubernetes 1.7 里它可能是 pause，但从 1.8 起，默认每个容器各有一个。我们在 `shell` 里留下一个很快结束的进程，这里的 1 号进程从不回收，于是[僵尸](#process-sleep:state=Z)一直占着一个进程号。
+      zh-CN: 进程结束后，要等父进程取走退出码才会消失，在此之前它就是**僵尸进程**。如果父进程先退出，就改归 **1 号进程**管。在 Kubernetes 1.7 里它可能是 pause，1.8 起默认每个容器各有 1 号进程。我们在 `shell` 里留下一个很快结束的进程，这里的 1 号进程从不回收，于是[僵尸](#process-sleep:state=Z)一直占着一个进程号。
     keywords: [zombie, orphan, PID 1, 僵尸进程, 孤儿进程]
     do:
       - &orphan
@@ -190,6 +190,6 @@ quiz:
     - text: { en: 'Six, one for each start', zh-CN: 六个，每次启动换一个 }
       because: { en: A restarted container joins the existing network namespace., zh-CN: 重启的容器加入的是原有的网络命名空间。 }
     - text: { en: 'Two, because pause has its own', zh-CN: 两个，pause 自己还占一个 }
-      because: { en: 'pause and the container share one network namespace, and so one address.', zh-CN: pause 和业务容器共用一个网络命名空间，也就共用一个地址。 }
+      because: { en: 'pause and the container share one network namespace, and so one address.', zh-CN: pause 和应用容器共用一个网络命名空间，也就共用一个地址。 }
 lesson: pause-container
 docs: /docs/tasks/configure-pod-container/share-process-namespace/

@@ -12,7 +12,7 @@ wordings:
     - 0/3 nodes are available 是什么意思
 answer:
   en: Usually no machine has what it asks for, so it waits. Its FailedScheduling event counts the nodes for each reason. Make one node fit, and the scheduler tries again.
-  zh-CN: 多半是没有哪台机器满足它的要求，只好等着。FailedScheduling 事件会列出每种原因排除了几个节点。只要让一个节点合适，调度器就会自动重试。
+  zh-CN: 多半是没有哪台机器满足它的要求，只好等着。FailedScheduling 事件会列出每种原因排除了几个节点。只要有节点符合要求，调度器就会自动重试。
 cluster:
   nodes:
     - { name: node-1, labels: { disk: ssd }, taints: [ { key: team, value: data, effect: NoSchedule } ] }
@@ -113,14 +113,14 @@ stops:
   - name: { en: A second copy does not start, zh-CN: 第二个副本起不来 }
     text:
       en: Your site has one copy, and more visitors are on their way. You ask for a second. [The new pod](#decision-pod) wants a fast disk, and 2 CPUs reserved for it, its **CPU request**. Watch the scheduler try [each node](nodes//*).
-      zh-CN: 你的网站只有一个副本，访客却越来越多，于是你再要一个。[新的 Pod](#decision-pod) 想要快速磁盘，还要预留 2 个 CPU，这叫**资源请求**。看调度器怎样挨个检查[节点](nodes//*)。
+      zh-CN: 你的网站只有一个副本，访客却越来越多，于是你再加一个。[新的 Pod](#decision-pod) 需要高速磁盘，还要预留 2 个 CPU，这叫**资源请求**。看调度器怎样挨个检查[节点](nodes//*)。
     do:
       - run: kubectl scale deployment site --replicas=2
     view: &decision { name: scheduling }
     subject: [podToPlace]
     says:
       en: Each node fails a different filter, so the new copy stays Pending.
-      zh-CN: 三个节点各被一项过滤挡住，新副本只能 Pending。
+      zh-CN: 三个节点都没通过过滤，新副本只能 Pending。
     goal:
       objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: 0/3 nodes } }, count: 1 }
 
@@ -130,7 +130,7 @@ stops:
       zh-CN: 真实的集群没有图可看，调度器只在 Pod 里留下[一条消息](#chapter-output)，用 `kubectl describe pod` 也能看到。“0/3”表示三个节点都不合适。消息里有三个原因，找找各对应哪个[节点](nodes//*)。
     aside:
       en: “Affinity/selector” means the missing label. The rest only adds that **preemption**, removing less important pods, would not help.
-      zh-CN: “affinity/selector”指的是缺少的那个标签。最后一段只是补充：**抢占**（preemption），也就是赶走不太重要的 Pod，也没有用。
+      zh-CN: “affinity/selector”指的是缺少的那个标签。最后一段补充说，即使**抢占**（preemption），即赶走不太重要的 Pod，也没用。
     keywords: [ FailedScheduling, 0/3 nodes are available, Insufficient cpu, Insufficient memory, Unschedulable ]
     do:
       - run: kubectl get pods -o 'jsonpath={..conditions[*].message}'
@@ -139,21 +139,21 @@ stops:
     subject: [ output ]
     says:
       en: 'The numbers count nodes: “1 Insufficient cpu” is one node, not one CPU.'
-      zh-CN: 这些数字数的是节点：“1 Insufficient cpu”指一个节点，不是一个 CPU。
+      zh-CN: 这些数字是节点个数：“1 Insufficient cpu”指一个节点，不是一个 CPU。
     goal:
       ran: { command: get pod, output: { contains: 1 Insufficient cpu } }
 
   - name: { en: We give node-2 the label disk=ssd, zh-CN: 给 node-2 打上 disk=ssd 标签 }
     text:
       en: '[node-2](nodes//node-2) seems to lack only a label. So we fit a fast disk, and label the node `disk=ssd`. But the scheduler stops checking a node at the first filter that fails. Was its message the whole story?'
-      zh-CN: '[node-2](nodes//node-2) 看起来只差一个标签。那就给它装上快速磁盘，再打上 `disk=ssd`。不过，只要有一项过滤不通过，调度器就不再往下查。消息里的原因是全部吗？'
+      zh-CN: '[node-2](nodes//node-2) 看起来只差一个标签。那就给它装上高速磁盘，再打上 `disk=ssd`。不过，只要有一项过滤不通过，调度器就不再往下查。消息把原因列全了吗？'
     do:
       - run: kubectl label node node-2 disk=ssd --overwrite
     view: *decision
     subject: [nodes//node-2]
     says:
       en: 'One reason hid another: node-2 has the label now, but too little CPU.'
-      zh-CN: 原因后面还有原因：node-2 有了标签，CPU 却不够。
+      zh-CN: 还有别的原因：node-2 有了标签，CPU 却不够。
     goal:
       objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: 2 Insufficient cpu } }, count: 1 }
 
@@ -200,7 +200,7 @@ stops:
     deeper: true
     text:
       en: Sometimes no node is at fault. `db` needs a disk, and [a request for one](persistentvolumeclaims/default/data) is a **PersistentVolumeClaim**, or claim. This one names a kind of disk, a **StorageClass**, that the cluster lacks. So the claim gets no disk, and `kubectl describe pod` calls it “unbound”. A Pending pod with no message at all means that no scheduler has seen it.
-      zh-CN: 有时问题不在节点。`db` 需要磁盘，[对磁盘的申请](persistentvolumeclaims/default/data)叫 **PVC**。磁盘的种类叫 **StorageClass**，而它要的那一种，集群里并没有。于是 PVC 得不到磁盘，`kubectl describe pod` 把这叫作“unbound”。如果 Pending 的 Pod 连一条消息都没有，说明没有调度器处理过它。
+      zh-CN: 有时问题不在节点。`db` 需要磁盘，[对磁盘的申请](persistentvolumeclaims/default/data)叫 **PVC**。磁盘的种类叫 **StorageClass**，而它要的那一种，集群里并没有。于是 PVC 得不到磁盘，`kubectl describe pod` 会显示“unbound”。如果 Pending 的 Pod 连一条消息都没有，说明没有调度器处理过它。
     keywords: [ pod has unbound immediate PersistentVolumeClaims ]
     do:
       - apply: db.yaml
@@ -217,7 +217,7 @@ stops:
     deeper: true
     text:
       en: Often it is the pod that asks for the wrong thing. [This one](#decision-pod) fits nowhere at first. Its **node selector** names the label that a node must have, here a type of disk. Each change creates it anew, and may uncover a node’s next reason.
-      zh-CN: 很多时候是 Pod 自己的要求不对。[这个 Pod](#decision-pod) 起初哪里都去不了。它用 **nodeSelector** 规定节点必须带有的标签，这里是磁盘的类型。每改一处，它就重新创建一次，节点的下一个原因也可能随之露出来。
+      zh-CN: 很多时候是 Pod 自己的要求不对。[这个 Pod](#decision-pod) 起初哪里都去不了。它用 **nodeSelector** 规定节点必须带有的标签，这里是磁盘的类型。每改一处，它就重新创建一次，下一个调度失败的原因可能随之显现。
     knobs:
       - { name: cpu, label: { en: CPUs that it requests, zh-CN: 请求的 CPU 数 }, min: 1, max: 6, start: 6 }
       - { name: disk, label: { en: The disk that it selects, zh-CN: 要求的磁盘类型 }, options: [ nvme, ssd ], start: nvme }
@@ -281,6 +281,6 @@ quiz:
       right: true
       because:
         en: Checking stops at a node’s first failing filter, and taints come before resources.
-        zh-CN: 遇到第一项不通过的过滤就停止检查，而污点排在资源之前。
+        zh-CN: 有一项过滤不通过，检查就停止，而污点排在资源之前。
 lesson: a-reason-per-node
 docs: /docs/tasks/debug/debug-application/debug-pods/

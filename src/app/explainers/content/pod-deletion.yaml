@@ -107,7 +107,7 @@ stops:
   - name: { en: 'Marked, and out of the Service', zh-CN: 先做标记，摘除流量 }
     text:
       en: A shop that closes stops letting people in, but serves those who are inside. A server should end in the same way. Watch as we delete [cache-1](pods/default/cache-1). It keeps running, and is only marked as **Terminating**. [The Service](services/default/cache) drops it from its ready endpoints, so it gets no new connections. Existing ones stay open.
-      zh-CN: 商店打烊时不再放人进来，但会招待完店里的顾客。服务器也应该这样结束。看，我们删除 [cache-1](pods/default/cache-1)：它仍在运行，只是被标记为 **Terminating**。[Service](services/default/cache) 把它从就绪端点中摘除，新连接不会再来，已有的连接不受影响。
+      zh-CN: 餐馆打烊时不再放人进来，但会招待完店里的顾客。服务器也应该这样结束。看，我们删除 [cache-1](pods/default/cache-1)：它仍在运行，只是被标记为 **Terminating**。[Service](services/default/cache) 把它从就绪端点中摘除，新连接不会再来，已有的连接不受影响。
     keywords: [graceful termination, 优雅终止, 优雅退出, 优雅关闭]
     do:
       - run: kubectl delete pod cache-1
@@ -126,7 +126,7 @@ stops:
   - name: { en: The preStop hook, zh-CN: preStop 回调 }
     text:
       en: The change of endpoints takes a moment to reach every node, which we have slowed down here. The kubelet, which stops the pod, does not wait. A late request could find the server gone. So [this pod’s container](pods/default/cache-1) has a **preStop hook**, an action that the kubelet runs first. Ours just sleeps for ten seconds, while the server goes on answering.
-      zh-CN: 端点的变化要过一会儿（这里我们特意放慢了）才能传到所有节点，而负责停止 Pod 的 kubelet 并不会等，晚到的请求就可能扑空。所以[这个 Pod 的容器](pods/default/cache-1)配置了 **preStop 回调**（钩子），kubelet 会先执行它。这里的回调只是休眠十秒，服务器在此期间照常应答。
+      zh-CN: 端点的变化要过一会儿（这里我们特意放慢了）才能传到所有节点，而负责停止 Pod 的 kubelet 并不会等，晚到的请求就可能扑空。所以[这个 Pod 的容器](pods/default/cache-1)配置了 **preStop 回调**（钩子），kubelet 会先执行它。这里的回调只是休眠十秒，服务器在此期间照常响应。
     keywords: [preStop, lifecycle hook, 生命周期钩子]
     until: wait_termination
     play: [wait_termination]
@@ -161,7 +161,7 @@ stops:
   - name: { en: 'Exit, or be killed', zh-CN: 自己退出，或被杀死 }
     text:
       en: The grace period is a deadline, and not a fixed wait. A program that misses it gets **SIGKILL**, which ends it with no chance to save anything. We have set `cache-1` to ignore SIGTERM, as a shell script around a server often does, while `cache-2` obeys it. See [how long each takes](#lanes).
-      zh-CN: 宽限期是最后期限，并不是非要等满。到期还没退出的程序会收到 **SIGKILL**，当场结束，来不及保存任何东西。我们特意让 `cache-1` 忽略 SIGTERM，用 shell 脚本启动的服务常有这个毛病；`cache-2` 则会正常响应。比较一下[两者各用了多久](#lanes)。
+      zh-CN: 宽限期是最后期限，并不是非要等满。到期还没退出的程序会收到 **SIGKILL**，当场结束，来不及保存任何东西。我们特意让 `cache-1` 忽略 SIGTERM，用 shell 脚本启动的服务常有这个毛病；`cache-2` 则会正常处理。比较一下[两者各用了多久](#lanes)。
     keywords: [SIGKILL]
     label: { en: SIGTERM is ignored, zh-CN: 忽略 SIGTERM }
     play: [wait_termination, teardown, gone]
@@ -169,11 +169,11 @@ stops:
     subject: [removedPod:cache-1]
     says:
       en: cache-1 ran until the deadline, and was killed.
-      zh-CN: cache-1 一直运行到期限，然后被杀死。
+      zh-CN: cache-1 运行到宽限期满，然后被杀死。
     goal:
       objects: { kind: pod, name: cache-1, count: 0 }
     choices:
-      - label: { en: SIGTERM is obeyed, zh-CN: 响应 SIGTERM }
+      - label: { en: SIGTERM is obeyed, zh-CN: 处理 SIGTERM }
         do:
           - run: sleep 25
           - run: kubectl delete pod cache-2
@@ -223,7 +223,7 @@ stops:
     subject: [pods/default/cache-2]
     says:
       en: On node-2 nobody can confirm the end, so cache-2 stays Terminating.
-      zh-CN: node-2 上没人能确认程序已经结束，所以 cache-2 一直是 Terminating。
+      zh-CN: node-2 无法确认程序已经结束，所以 cache-2 一直是 Terminating。
     goal:
       - objects: { kind: pod, name: cache-1, count: 0 }
       - &stuck
@@ -258,7 +258,7 @@ stops:
   - name: { en: Late requests, zh-CN: 晚到的请求 }
     text:
       en: Is the hook worth it? Every update deletes pods. We replace the pod of [a web server](deployments.apps/default/web) that exits as soon as it is asked to, while [visitors](#lanes) keep coming.
-      zh-CN: 回调真的有必要吗？每次更新都要删除 Pod。我们在[访客](#lanes)不断到来时替换[一个 Web 服务器](deployments.apps/default/web)的 Pod，它一收到信号就会退出。
+      zh-CN: 回调真的有必要吗？每次更新都要删除 Pod。趁[访客](#lanes)不断到来，我们替换[一个 Web 服务器](deployments.apps/default/web)的 Pod，它一收到信号就会退出。
     knobs:
       - { name: pause, label: { en: The preStop hook sleeps, zh-CN: preStop 回调休眠 }, min: 0, max: 6, step: 2, unit: s, start: 0 }
     do:
@@ -279,7 +279,7 @@ stops:
     subject: [deployments.apps/default/web, visitorWindow]
     says:
       en: Without a pause, some requests reach the pod after its server has stopped.
-      zh-CN: 不作等待的话，有些请求到达时，服务器已经停了。
+      zh-CN: 如果不等待，有些请求到达时，服务器已经停了。
     goal:
       - objects: { kind: pods, count: 1 }
       - traffic: { service: web, failed: { min: 1 }, seconds: 300 }

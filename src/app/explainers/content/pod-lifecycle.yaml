@@ -84,7 +84,7 @@ stops:
   - name: { en: 'One exit, three policies', zh-CN: 同样的退出，三种策略 }
     text:
       en: 'A server should come back when it ends, but a finished task should not. The **restart policy** tells the kubelet which it is, and we add two pods so that there is one for each policy. We end the program in all three. Where it is not restarted, its **exit code** decides [the final phase](#chapter-output): Succeeded for 0, and Failed for any other.'
-      zh-CN: 常驻服务退出了应该再启动，做完的任务却不该重来。kubelet 靠**重启策略**来区分，我们再加两个 Pod，凑齐三种策略，然后让三个程序同时结束。不再重启的 Pod，由程序的**退出码**决定[最终的阶段](#chapter-output)：0 是 Succeeded，其他值都是 Failed。
+      zh-CN: 常驻服务退出了应该再启动，做完的任务却不该重来。kubelet 靠**重启策略**来区分。我们再加两个 Pod，凑齐三种策略，然后让三个程序同时结束。不再重启的 Pod，由程序的**退出码**决定[最终的阶段](#chapter-output)：0 是 Succeeded，其他值都是 Failed。
     keywords: [restartPolicy, Always, OnFailure, Never, Completed, Succeeded, Failed]
     poll:
       question:
@@ -138,7 +138,7 @@ stops:
   - name: { en: A status is not a phase, zh-CN: STATUS 不等于阶段 }
     text:
       en: '`kubectl get pods` prints a **status**, such as Completed, Error or CrashLoopBackOff. These words describe the containers, and are not phases. We start a pod whose [container](#sandbox-container) fails every time. Its status reports the failure, but [its phase](#pod-phase) stays Running, because under the default policy, `Always`, it will be restarted again.'
-      zh-CN: '`kubectl get pods` 的 **STATUS** 一栏会出现 Completed、Error、CrashLoopBackOff 等字样，它们描述的是容器的情况，并不是阶段。我们启动一个[容器](#sandbox-container)每次都失败的 Pod。STATUS 报告了错误，[阶段](#pod-phase)却一直是 Running，因为在默认的 `Always` 策略下，总还有下一次重启。'
+      zh-CN: '`kubectl get pods` 的 **STATUS** 一栏会出现 Completed、Error、CrashLoopBackOff 等字样，它们描述的是容器的情况，并不是阶段。我们启动一个 Pod，其[容器](#sandbox-container)总是失败。STATUS 报告了错误，[阶段](#pod-phase)却一直是 Running，因为在默认的 `Always` 策略下，总还有下一次重启。'
     do:
       - run: kubectl delete pod always on-failure never
       - run: kubectl run broken --image=busybox:1.36 -- false

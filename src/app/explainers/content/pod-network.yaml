@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Kubernetes 的网络模型, CNI 网络插件的作用, Flannel 和 Calico 的区别, Pod 之间如何跨节点通信, 同一节点上的 Pod 如何通信, Flannel 的工作原理]
 answer:
   en: A plugin connects the machines, so that every program can call any other directly at its own address. With such a CNI network plugin, each pod has an IP address that needs no translation (NAT). Flannel wraps packets in a VXLAN tunnel between the nodes, while Calico shares routes by BGP, with or without a tunnel, and also enforces NetworkPolicy.
-  zh-CN: 由插件把各台机器连通，每个程序都能凭地址直接访问其他程序。有了这种 CNI 网络插件，每个 Pod 都有自己的 IP，通信不必经过地址转换（NAT）。Flannel 把数据包封装起来，经节点之间的 VXLAN 隧道传送；Calico 用 BGP 交换路由，隧道可用可不用，还能执行 NetworkPolicy。
+  zh-CN: 插件把各台机器连通，让程序之间能凭地址直接互访。有了这种 CNI 网络插件，每个 Pod 都有自己的 IP，通信不必经过地址转换（NAT）。Flannel 把数据包封装起来，经节点之间的 VXLAN 隧道传送；Calico 用 BGP 交换路由，隧道可用可不用，还能执行 NetworkPolicy。
 
 cluster: { nodes: 2, options: { network.plugin: flannel } }
 files:
@@ -77,7 +77,7 @@ stops:
   - name: { en: On the same node, zh-CN: 同一个节点上 }
     text:
       en: First [the client](pods/default/client) calls [its neighbour](pods/default/near). Each pod has a virtual cable, called a **veth pair**, that is plugged into the node’s **bridge**, a network switch made of software. [The bridge](#cluster-bridge) hands the packet from one cable to the other, so it never leaves the machine.
-      zh-CN: 先让[客户端](pods/default/client)访问[它的邻居](pods/default/near)。每个 Pod 都有一根虚拟网线，叫做 **veth 对**，另一头插在节点的**网桥**上。[网桥](#cluster-bridge)是用软件实现的交换机，它把数据包从一根网线送进另一根，全程不出这台机器。
+      zh-CN: 先让[客户端](pods/default/client)访问[它的邻居](pods/default/near)。每个 Pod 都有一根虚拟网线，叫作 **veth 对**，另一头插在节点的**网桥**上。[网桥](#cluster-bridge)是用软件实现的交换机，它把数据包从一根网线送进另一根，全程不出这台机器。
     keywords: [veth, bridge, 网桥]
     do:
       - run: kubectl exec client -- wget -qO- $IP(near):8080
@@ -122,7 +122,7 @@ stops:
   - name: { en: The sender’s address, zh-CN: 发送方的地址 }
     text:
       en: Which sender does the receiver see? Between pods, the wrapping is removed and [the packet](#cluster-leg) arrives with the address of [the client](pods/default/client), as Kubernetes requires. A server on the internet could not reply to that address, so for such calls the node puts in its own. That is **source NAT**.
-      zh-CN: 接收方看到的发送方是谁？在 Pod 之间，外层封装拆掉后，[数据包](#cluster-leg)带着[客户端](pods/default/client)的地址原样到达，这正是 Kubernetes 的要求。互联网上的服务器却没法回复这种地址，所以访问外网时，节点会换上自己的地址，这叫**源地址转换**（SNAT）。
+      zh-CN: 接收方看到的是谁的地址？在 Pod 之间，外层封装拆掉后，[数据包](#cluster-leg)带着[客户端](pods/default/client)的地址原样到达，这正是 Kubernetes 的要求。互联网上的服务器却没法回复这种地址，所以访问外网时，节点会换上自己的地址，这叫**源地址转换**（SNAT）。
     keywords: [SNAT, masquerade, source IP, 访问外网]
     poll:
       question: { en: Which sender’s address does the pod on node-2 see?, zh-CN: node-2 上的 Pod 看到的源地址是谁的？ }

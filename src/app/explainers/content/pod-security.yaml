@@ -6,7 +6,7 @@ wordings:
   zh-CN: [安全上下文有什么用, 如何以非 root 用户运行容器, Pod 安全性标准有哪几级, 什么是特权容器, 如何加固 Pod]
 answer:
   en: You take away every power that the program does not need, so that an intruder who takes it over lacks them too. A `securityContext` removes such things as the root user, a writable file system and Linux capabilities. A label on a namespace makes the API server refuse pods that ask for too much.
-  zh-CN: 把程序用不着的权限全部收走，这样即使它被攻破，入侵者也得不到这些权限。`securityContext` 可以收走 root 身份、可写的文件系统和 Linux 权能等。给命名空间加一个标签，API 服务器还会拒绝权限过大的 Pod。
+  zh-CN: 把程序用不着的权限全部收走，这样即使它被攻破，入侵者也得不到这些权限。`securityContext` 可以收走 root 身份、文件系统写权限和 Linux 权能等。给命名空间加一个标签，API 服务器还会拒绝权限过大的 Pod。
 
 cluster: { nodes: 1 }
 files:
@@ -181,7 +181,7 @@ stops:
   - name: { en: Not as root, zh-CN: 不用 root 运行 }
     text:
       en: An intruder has broken into two web servers. Watch them try to delete the home pages. [One](pods/default/as-root) runs as root, as many images do. It loses the page, and fails its health check. [The other](pods/default/as-user) has a **security context** that names an ordinary user, and an image built for that. The kernel [refuses](#chapter-output), because only root may change the page’s directory.
-      zh-CN: 入侵者闯进了两个 Web 服务器。看看他删除首页的结果。[第一个](pods/default/as-root)和许多镜像一样以 root 运行，首页被删，健康检查随之失败。[第二个](pods/default/as-user)用**安全上下文**指定了普通用户，镜像也是为此准备的。首页所在的目录只有 root 能改，所以内核[拒绝了](#chapter-output)删除。
+      zh-CN: 入侵者闯进了两个 Web 服务器。看看他能否删掉首页。[第一个](pods/default/as-root)和许多镜像一样以 root 运行，首页被删，健康检查随之失败。[第二个](pods/default/as-user)用**安全上下文**指定了普通用户，镜像也是为此准备的。首页所在的目录只有 root 能改，所以内核[拒绝了](#chapter-output)删除。
     keywords: [runAsUser, runAsNonRoot, container has runAsNonRoot and image will run as root]
     do:
       - run: kubectl exec as-root -- rm index.html
@@ -196,7 +196,7 @@ stops:
     subject: [pods/default/as-root, pods/default/as-user]
     says:
       en: As root, the intruder breaks the server. As an ordinary user, the same deletion is denied.
-      zh-CN: 以 root 运行时，入侵者弄坏了服务器；以普通用户运行时，同样的删除被拒绝。
+      zh-CN: 以 root 运行时，入侵者弄坏了服务器；以普通用户运行时，删除操作被拒绝。
     goal:
       - objects: { kind: pod, name: as-root, where: { 'status.conditions[type=Ready].status': 'False' } }
       - objects: { kind: pod, name: as-user, where: { 'status.conditions[type=Ready].status': 'True' } }
@@ -271,14 +271,14 @@ stops:
   - name: { en: A rule for the namespace, zh-CN: 给命名空间立规矩 }
     text:
       en: So far, each pod’s author decides. With **Pod Security admission**, a label on the namespace sets a level, and the API server refuses new pods that break it. [A Deployment](deployments.apps/default/privileged) of such pods is still stored, but gets no pods. The feature replaces PodSecurityPolicy, which Kubernetes 1.25 removed.
-      zh-CN: 到目前为止，全凭写 Pod 的人自觉。有了 **Pod 安全性准入**，就能用命名空间的标签规定一个级别，不符合的新 Pod 会被 API 服务器拒绝。这类 Pod 的 [Deployment](deployments.apps/default/privileged) 仍能存下，只是创建不出 Pod。这项功能取代了 Kubernetes 1.25 移除的 PodSecurityPolicy。
+      zh-CN: 到目前为止，全凭写 Pod 的人自觉。有了 **Pod 安全性准入**，就能用命名空间的标签规定一个级别，不符合的新 Pod 会被 API 服务器拒绝。这类 Pod 的 [Deployment](deployments.apps/default/privileged) 仍能保存，只是创建不出 Pod。这项功能取代了 Kubernetes 1.25 移除的 PodSecurityPolicy。
     keywords: [Pod Security Admission, PSA, baseline, restricted, violates PodSecurity, Pod 安全准入]
     poll:
       question:
         en: A namespace forbids privileged pods. You apply a Deployment of them. What happens?
         zh-CN: 命名空间禁止特权 Pod，你却提交了这样一个 Deployment，会怎样？
       options:
-        - { en: 'It is stored, but gets no pods', zh-CN: 能存下，但没有 Pod }
+        - { en: 'It is stored, but gets no pods', zh-CN: 能保存，但没有 Pod }
         - { en: Its pods run without the privileges, zh-CN: Pod 被去掉特权后照常运行 }
         - { en: It is refused, zh-CN: 直接被拒绝 }
       right: 0
@@ -286,7 +286,7 @@ stops:
         - en: Pod Security admission never changes a pod. It either accepts the pod as it is, or refuses it.
           zh-CN: Pod 安全性准入从不修改 Pod，要么原样放行，要么拒绝。
         - en: The level is enforced on pods, and not on Deployments. The refusal comes later, when the pods are to be created.
-          zh-CN: 这个级别只拦 Pod，不拦 Deployment。要到创建 Pod 的时候才会被拒绝。
+          zh-CN: 这个级别只拦 Pod，不拦 Deployment。要等创建 Pod 时才会拒绝。
     knobs:
       - { name: level, label: { en: The level that is enforced, zh-CN: 强制执行的级别 }, options: [privileged, baseline, restricted], start: baseline }
     do:
@@ -338,7 +338,7 @@ stops:
     subject: [deployments.apps/default/yours]
     says:
       en: The pod is refused until its security context has everything that the level demands.
-      zh-CN: 安全上下文满足该级别的全部要求之前，Pod 一直会被拒绝。
+      zh-CN: 安全上下文只要有一项不符合该级别，Pod 就会被拒绝。
     goal:
       - objects: { kind: pods, count: 0 }
       - ran: { command: apply, output: { contains: would violate PodSecurity } }

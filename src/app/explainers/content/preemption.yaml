@@ -12,7 +12,7 @@ wordings:
     - 抢占式调度的过程
 answer:
   en: The less important programs do. A pod’s PriorityClass puts it ahead in the queue. If it fits nowhere, the scheduler preempts pods of lower priority, and never of equal or higher.
-  zh-CN: 不太重要的程序让路。PriorityClass 决定 Pod 排队的先后。如果它哪里都放不下，调度器会抢占优先级更低的 Pod，但从不动相同或更高的。
+  zh-CN: 不太重要的程序让路。PriorityClass 决定 Pod 排队的先后。Pod 无处可放时，调度器会抢占优先级更低的 Pod，但从不动同级或更高的。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -212,7 +212,7 @@ stops:
   - name: { en: api ends and frees a node, zh-CN: api 结束，空出一个节点 }
     text:
       en: '[mail](pods/default/mail) cannot push anybody out, because the running pods are just as important. Now we delete `api`. One node is free, and [batch](pods/default/batch) has waited longer for it.'
-      zh-CN: '[mail](pods/default/mail) 赶不走任何人，因为正在运行的 Pod 和它一样重要。现在删掉 `api`，空出一个节点，而 [batch](pods/default/batch) 等得更久。'
+      zh-CN: '[mail](pods/default/mail) 谁也赶不走，因为正在运行的 Pod 和它一样重要。现在删掉 `api`，空出一个节点，而 [batch](pods/default/batch) 等得更久。'
     do:
       - run: kubectl delete pod api
     view: { name: scheduling, section: board, without: [ lanes ] }
@@ -259,7 +259,7 @@ stops:
         - en: Kubernetes cannot pause a pod. To free its CPUs, it must delete the pod.
           zh-CN: Kubernetes 不能暂停 Pod。要腾出它的 CPU，只能删除它。
         - en: It would wait among pods that are as important as itself, but batch has a lower priority.
-          zh-CN: 如果别的 Pod 都和它一样重要，它才会等，而 batch 的优先级更低。
+          zh-CN: 别的 Pod 都和它一样重要时，它才会等，而 batch 的优先级更低。
     label: { en: May preempt, zh-CN: 可以抢占 }
     do:
       - run: kubectl scale deployment site --replicas=2
@@ -291,7 +291,7 @@ stops:
     deeper: true
     text:
       en: We clear the cluster. Now [node-1](nodes//node-1) is filled by two pods of priority 100, and [node-2](nodes//node-2) by `db` alone. [pay](#decision-pod) needs a whole node. Disruption budgets aside, the scheduler compares each node’s most important victim first, and only then the others.
-      zh-CN: 我们清空集群。现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，打平了才看其余的。
+      zh-CN: 我们清空集群。现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，同级时才看其余的。
     knobs:
       - { name: db, label: { en: The priority of db, zh-CN: db 的优先级 }, min: 50, max: 300, step: 50, start: 200 }
       - { name: pay, label: { en: The priority of pay, zh-CN: pay 的优先级 }, min: 50, max: 300, step: 50, start: 300 }
@@ -324,7 +324,7 @@ stops:
       - seen: { node: node-1 }
         says: { en: 'Both pods of priority 100 go, and db, with $SEEN(db), stays.', zh-CN: 两个优先级 100 的 Pod 都被抢占，优先级 $SEEN(db) 的 db 留下了。 }
       - seen: { db: 100 }
-        says: { en: 'The priorities tie, so one victim is better than two, and db goes.', zh-CN: 优先级打平，抢占一个总比两个好，于是 db 让位。 }
+        says: { en: 'The priorities tie, so one victim is better than two, and db goes.', zh-CN: 优先级相同，抢占一个总比两个好，于是 db 让位。 }
       - says: { en: 'db, with $SEEN(db), is the least important, and goes.', zh-CN: db 的优先级只有 $SEEN(db)，最不重要，由它让位。 }
     turn:
       ask: { en: 'make db the victim, without ranking it below the two small pods.', zh-CN: 让 db 被抢占，但它的优先级不能低于那两个小 Pod。 }

@@ -172,7 +172,7 @@ stops:
   - name: { en: 'Running, but does it work?', zh-CN: 在运行不等于正常 }
     text:
       en: A broken program may still run. So the **kubelet**, the agent on each node, can test it with a **probe**. Your site has [three copies](pods/default/*) here, each named after its one probe. All three probes fetch your page every three seconds.
-      zh-CN: 程序坏了，可能照样在运行。所以每个节点上的代理 **kubelet** 可以用**探针**来检查它。这里你的网站有[三个副本](pods/default/*)，各带一种探针，Pod 就以探针命名。三种探针都是每三秒请求一次你的页面。
+      zh-CN: 程序坏了也可能还在运行。所以每个节点上的代理 **kubelet** 可以用**探针**来检查它。这里你的网站有[三个副本](pods/default/*)，各带一种探针，Pod 就以探针命名。三种探针都是每三秒请求一次你的页面。
     aside:
       en: A probe can be an HTTP request, a TCP connection, a gRPC call or a command. By default it acts after three failures in a row.
       zh-CN: 探针可以是 HTTP 请求、TCP 连接、gRPC 调用或执行命令，默认连续失败三次才采取行动。
@@ -198,7 +198,7 @@ stops:
       options:
         - { en: It is restarted, zh-CN: 容器被重启 }
         - { en: It is replaced, zh-CN: 被新的 Pod 替换 }
-        - { en: It gets no visits, zh-CN: 不再收到访问 }
+        - { en: It gets no visits, zh-CN: 不再收到请求 }
       right: 2
       whyNot:
         - en: A readiness probe never restarts anything. It only decides whether the pod gets requests.
@@ -250,7 +250,7 @@ stops:
     cause: { kind: restart, of: liveness }
     says:
       en: The kubelet restarts the container, and a fresh start brings the page back.
-      zh-CN: kubelet 重启了容器，重新启动后页面恢复了。
+      zh-CN: kubelet 重启了容器，页面随之恢复。
     goal:
       - objects: { kind: pod, name: liveness, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 1 } }
       - output: { of: kubectl exec liveness -- ls, contains: index.html }
@@ -264,13 +264,13 @@ stops:
       options:
         - { en: It is restarted, zh-CN: 容器被重启 }
         - { en: It serves errors, zh-CN: 向访客返回错误 }
-        - { en: It gets no visits, zh-CN: 不再收到访问 }
+        - { en: It gets no visits, zh-CN: 不再收到请求 }
       right: 1
       whyNot:
         - en: A startup probe restarts only a container that has never passed it. This one passed long ago.
-          zh-CN: 启动探针只重启从未通过的容器，而这个容器早就通过了。
+          zh-CN: 启动探针只在从未通过时才重启容器，而它早就通过了。
         - en: That takes a readiness probe. Without one, a running pod counts as Ready.
-          zh-CN: 那需要就绪探针。没有它，运行中的 Pod 就算就绪。
+          zh-CN: 那得靠就绪探针。没有它，Pod 一运行就算就绪。
     do:
       - run: kubectl exec startup -- rm index.html
     view: { name: cluster, without: [addresses, lanes] }
@@ -321,7 +321,7 @@ stops:
     deeper: true
     text:
       en: A patient liveness probe lets the program start, but is as slow to notice a real fault. [This server](pods/default/hangs) needs 30 seconds, and hangs at 50. A startup probe holds the other probes back until it has passed once, so they can afford to be quick.
-      zh-CN: 存活探针放宽之后，程序能启动了，可是真出故障时发现得也慢。[这个服务器](pods/default/hangs)启动要 30 秒，到第 50 秒会卡死。启动探针通过之前，其他探针都不执行，所以它们可以放心地设得灵敏一些。
+      zh-CN: 存活探针放宽之后，程序能启动了，可是真出故障时发现得也慢。[这个服务器](pods/default/hangs)启动要 30 秒，到第 50 秒会卡死。启动探针通过之前，其他探针都不执行，所以可以放心把它们设得灵敏些。
     keywords: [startupProbe, Startup probe failed]
     knobs:
       - { name: period, label: { en: Liveness checks every, zh-CN: 存活探针的间隔 }, min: 2, max: 14, step: 2, unit: s, start: 14 }
@@ -343,7 +343,7 @@ stops:
     subject: [pods/default/hangs]
     says:
       en: With a slow liveness probe the server starts, but it hangs for long before it is restarted.
-      zh-CN: 存活探针很慢时，服务器能启动，但卡死后要过很久才会被重启。
+      zh-CN: 探测间隔很长时，服务器能启动，但卡死后要过很久才会被重启。
     goal:
       objects: { kind: pod, name: hangs, where: { 'status.containerStatuses[0].restartCount': { min: 1 } } }
     measures:
@@ -362,7 +362,7 @@ stops:
         late: { en: 'the hang is caught within 10 s', zh-CN: '卡死后 10 秒内被发现' }
       solution: { period: 2, startup: 'on' }
 
-  - name: { en: One outage becomes many, zh-CN: 一处故障变成一片 }
+  - name: { en: One outage becomes many, zh-CN: 一处故障拖垮一片 }
     text:
       en: Your site now has a database, and in [all three copies](pods/default/site-*) both probes ask it. We stop [the database](pods/default/db-*) for a while. After each restart the kubelet waits twice as long, the **back-off**. Watch [when the copies return](#lanes).
       zh-CN: '现在网站有了数据库，[三个副本](pods/default/site-*)的两种探针都去检查它。我们把[数据库](pods/default/db-*)停掉一段时间。每重启一次，kubelet 的等待时间就翻一倍，这叫**退避**。留意[副本什么时候恢复](#lanes)。'
@@ -411,7 +411,7 @@ stops:
         says: { en: 'No server was restarted, and all were ready $SEEN(late) s after the database.', zh-CN: 没有服务器被重启，数据库恢复 $SEEN(late) 秒后它们就全部就绪了。 }
       - says: { en: 'The servers were killed $SEEN(kills) times, and were all ready only $SEEN(late) s after the database.', zh-CN: 服务器共被杀死 $SEEN(kills) 次，数据库恢复 $SEEN(late) 秒后才全部就绪。 }
     turn:
-      ask: { en: 'make the servers recover as soon as the database does, even after three minutes.', zh-CN: 即使数据库停了三分钟，也要让服务器随它一起立即恢复。 }
+      ask: { en: 'make the servers recover as soon as the database does, even after three minutes.', zh-CN: 即使数据库停了三分钟，也要让服务器紧随数据库恢复。 }
       seen: { back: { min: 170 }, late: { max: 5 } }
       parts:
         back: { en: 'the database stops for 3 min', zh-CN: '数据库停三分钟' }

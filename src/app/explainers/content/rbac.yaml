@@ -6,7 +6,7 @@ wordings:
   zh-CN: [RBAC 的原理, ServiceAccount 的作用, Role 和 ClusterRole 的区别, RoleBinding 和 ClusterRoleBinding 的区别, 如何给用户或 Pod 授权, 集群的权限管理]
 answer:
   en: Nobody may do anything, until a rule grants it. In role-based access control (RBAC), a Role lists verbs on resources in one namespace, and a RoleBinding gives it to users, groups or ServiceAccounts, the identities of pods. A ClusterRole with a ClusterRoleBinding does the same for the whole cluster.
-  zh-CN: 没有规则授权，谁都什么也不能做。在基于角色的访问控制（RBAC）中，Role 列出在一个命名空间里可以对哪些资源做哪些操作，RoleBinding 把它授予用户、组或 ServiceAccount（Pod 的身份）。ClusterRole 配上 ClusterRoleBinding，则在整个集群生效。
+  zh-CN: 没有规则授权，任何操作都不允许。在基于角色的访问控制（RBAC）中，Role 列出在一个命名空间里可以对哪些资源做哪些操作，RoleBinding 把它授予用户、组或 ServiceAccount（Pod 的身份）。ClusterRole 配上 ClusterRoleBinding，则在整个集群生效。
 
 cluster: { nodes: 1 }
 files:
@@ -81,7 +81,7 @@ stops:
   - name: { en: An identity for a pod, zh-CN: Pod 的身份 }
     text:
       en: 'A guard asks who you are before opening a door, and so does the API server. People are users, while [this monitoring pod](pods/default/monitor) is a **ServiceAccount**, [robot](serviceaccounts/default/robot), and proves it with a mounted token. Watch us list pods in its name, with `--as`. We [are refused](#access-request): nothing has been granted yet.'
-      zh-CN: 门卫开门之前要先问你是谁，API 服务器也一样。人的身份是用户，[这个监控 Pod](pods/default/monitor) 的身份则是 **ServiceAccount**（服务账号）[robot](serviceaccounts/default/robot)，凭挂载进来的令牌证明。看，我们用 `--as` 以它的名义列出 Pod，[被拒绝了](#access-request)：还没有人给它授权。
+      zh-CN: 门卫开门之前要先问你是谁，API 服务器也一样。人的身份是用户，[这个监控 Pod](pods/default/monitor) 的身份则是 **ServiceAccount**（服务账号）[robot](serviceaccounts/default/robot)，凭挂载进来的令牌证明。看，我们用 `--as` 以它的名义列出 Pod，[却被拒绝](#access-request)：还没有人给它授权。
     keywords: [ServiceAccount, SA, token, Forbidden, cannot list resource, '403', 服务账户]
     do:
       - &list
@@ -112,7 +112,7 @@ stops:
         - en: The namespace of a Role says where its permissions apply, and not who has them.
           zh-CN: Role 的命名空间只说明权限在哪里有效，并不说明权限归谁。
         - en: It does not matter when a pod starts. Its account gets the permissions only when someone grants it the Role.
-          zh-CN: 这与 Pod 何时启动无关。只有把 Role 授予它的账号，它才有这些权限。
+          zh-CN: 这与 Pod 何时启动无关。Pod 的账号被授予 Role，才有这些权限。
     do: [{ apply: role.yaml }, *list]
     view: *roles
     subject: [roles.rbac.authorization.k8s.io/default/reader]
@@ -176,7 +176,7 @@ stops:
         play: [refused]
         says:
           en: The binding is in default, and grants nothing in kube-system.
-          zh-CN: 绑定在 default 里，管不到 kube-system。
+          zh-CN: 该绑定属于 default，管不到 kube-system。
         goal: *refused
 
   - name: { en: The whole cluster, zh-CN: 整个集群 }

@@ -41,10 +41,10 @@ files:
 
 thumbnail: 3
 stops:
-  - name: { en: A decision for each pod, zh-CN: 每个 Pod 决定一次 }
+  - name: { en: A decision for each pod, zh-CN: Pod 只调度一次 }
     text:
       en: Guests who have sat down do not move when another table is brought in. Nor do pods. [For each new one](#chapter-output), the scheduler picks the best node at that moment. This is called **binding**, and it cannot be changed afterwards. Watch our six pods find [two nodes](nodes//*), so that each node gets three.
-      zh-CN: 客人已经入座，再添一张桌子，他们也不会挪过去。Pod 也是这样。调度器[为每个新 Pod](#chapter-output) 挑出当时最好的节点，这叫做**绑定**，之后就不能再改。看，眼下只有[两个节点](nodes//*)，六个 Pod 便一边三个。
+      zh-CN: 客人已经入座，再添一张桌子，他们也不会挪过去。Pod 也是这样。调度器[为每个新 Pod](#chapter-output) 挑出当时最好的节点，这叫作**绑定**，之后就不能再改。看，眼下只有[两个节点](nodes//*)，六个 Pod 便一边三个。
     do:
       - apply: web.yaml
       - run: kubectl get events --field-selector reason=Scheduled -o custom-columns=BY:.reportingComponent,EVENT:.message
@@ -78,7 +78,7 @@ stops:
   - name: { en: “Moving” a pod, zh-CN: “挪动”一个 Pod }
     text:
       en: So “moving” a pod really means deleting it, and letting its Deployment create another. The replacement has a new name and gets a decision of its own, in which [the new node](nodes//node-3) scores best. A crash is not enough, because the node restarts the container inside the same pod.
-      zh-CN: 所以“挪动”Pod，其实是删掉它，再由 Deployment 补一个。补上来的是名字不同的新 Pod，要重新调度，这时[新节点](nodes//node-3)得分最高。光是崩溃可不行，因为节点只会在原来的 Pod 里重启容器。
+      zh-CN: 所以“挪动”Pod，其实是删掉它，再由 Deployment 补一个。补上来的是名字不同的新 Pod，要重新调度，这时[新节点](nodes//node-3)得分最高。光是崩溃还不够，因为节点只会在原来的 Pod 里重启容器。
     poll:
       question:
         en: Which of these gets a pod onto node-3?

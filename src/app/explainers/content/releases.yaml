@@ -6,7 +6,7 @@ wordings:
   zh-CN: [常见的发布策略有哪些, 蓝绿部署是怎么做的, 如何做金丝雀发布, 蓝绿发布和灰度发布的区别, 如何把一部分流量分给新版本]
 answer:
   en: 'You can replace the old version bit by bit, stop it first, switch everybody at once, or try the new one on a few visitors. The first two are a Deployment’s strategies: RollingUpdate mixes the versions for a while, and Recreate leaves a gap. Blue-green and canary are built from two Deployments and a Service, whose selector moves all visitors or gives the new version a small share.'
-  zh-CN: 可以逐步替换旧版本，可以先全部停掉，可以一次切走所有访客，也可以先让少数人试用。前两种是 Deployment 自带的策略：RollingUpdate 会让新旧版本并存一段时间，Recreate 则留下一段中断。后两种要用两个 Deployment 加一个 Service 搭出来：蓝绿发布靠修改选择算符一次切走全部流量，金丝雀发布只把一小部分流量分给新版本。
+  zh-CN: 可以逐步替换旧版本，可以先全部停掉，可以一次切走所有访客，也可以先让少数人试用。前两种是 Deployment 自带的策略：RollingUpdate 会让新旧版本并存一段时间，Recreate 则会中断服务。后两种要用两个 Deployment 加一个 Service 搭出来：蓝绿发布靠修改选择算符一次切走全部流量，金丝雀发布只把一小部分流量分给新版本。
 
 files:
   - name: service.yaml
@@ -87,7 +87,7 @@ stops:
   - name: { en: Rolling, zh-CN: 滚动更新 }
     text:
       en: 'Your shop has a new version, and customers are in it right now. By default, [a Deployment](deployments.apps/default/shop) makes a **rolling update**, which replaces a few pods at a time. Watch ours go from 1.0 to 2.0: no request fails. But [for a while](#lanes) both versions answer, so they must be able to work with the same data.'
-      zh-CN: 商店有了新版本，可此刻店里正有顾客。[Deployment](deployments.apps/default/shop) 默认采用**滚动更新**，每次替换少量 Pod。看，我们的商店从 1.0 升到 2.0，没有一个请求失败。不过[有一段时间](#lanes)两个版本都在应答，所以它们必须能共用同一份数据。
+      zh-CN: 网店有了新版本，可此刻正有顾客在用。[Deployment](deployments.apps/default/shop) 默认采用**滚动更新**，每次替换少量 Pod。看，我们的网店从 1.0 升到 2.0，没有一个请求失败。不过[有一段时间](#lanes)两个版本都在响应，所以它们必须能共用同一份数据。
     do:
       - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:2.0
     play: [createReplicaSet, roundReplace, roundLast]
@@ -96,7 +96,7 @@ stops:
     subject: [deployments.apps/default/shop, visitorWindow]
     says:
       en: No request failed, but for a while both versions were answering.
-      zh-CN: 没有请求失败，但有一段时间新旧版本同时在应答。
+      zh-CN: 没有请求失败，但有一段时间新旧版本同时在响应。
     goal:
       - &allNew
         objects: { kind: pods, count: 3, every: true, where: { 'spec.containers[0].image': 'gcr.io/google-samples/hello-app:2.0' } }
@@ -119,7 +119,7 @@ stops:
     subject: [deployments.apps/default/shop, visitorWindow]
     says:
       en: The versions never ran together, and in the gap between them the shop was down.
-      zh-CN: 两个版本从未同时运行，而在它们之间的空档里，商店无法访问。
+      zh-CN: 两个版本从未同时运行，但在交接的空档，网店无法访问。
     goal:
       - *allNew
       - traffic: { service: shop, failed: { min: 1 }, seconds: 300 }
@@ -127,7 +127,7 @@ stops:
   - name: { en: Blue-green, zh-CN: 蓝绿发布 }
     text:
       en: 'A **blue-green** release avoids both the mix and the gap, at the price of twice the pods. The colours are only nicknames for two full sets. We start again with two Deployments: [old](deployments.apps/default/old) runs 1.0, and [new](deployments.apps/default/new) runs 2.0. [The Service](services/default/shop) selects only the label `track=old`, so we can test the new set in peace. We send 24 requests, and count who answers.'
-      zh-CN: '**蓝绿发布**既不混用版本，也不中断服务，代价是 Pod 的数量翻倍。“蓝”“绿”只是两整套 Pod 的代号。我们从头再来，这次用两个 Deployment：[old](deployments.apps/default/old) 运行 1.0，[new](deployments.apps/default/new) 运行 2.0。[Service](services/default/shop) 只选带 `track=old` 标签的 Pod，新的一套可以从容测试。我们发 24 个请求，数一数都是谁应答的。'
+      zh-CN: '**蓝绿发布**既不混用版本，也不中断服务，代价是 Pod 的数量翻倍。“蓝”“绿”只是两整套 Pod 的代号。我们从头再来，这次用两个 Deployment：[old](deployments.apps/default/old) 运行 1.0，[new](deployments.apps/default/new) 运行 2.0。[Service](services/default/shop) 只选带 `track=old` 标签的 Pod，新的一套可以从容测试。我们发 24 个请求，数数各版本响应几个。'
     keywords: [blue-green, blue/green deployment, 蓝绿部署]
     do:
       - visitors: { service: shop, rate: 0 }
@@ -211,10 +211,10 @@ stops:
       newPods: { output: 'kubectl get deployment new -o jsonpath={.spec.replicas}' }
     results:
       - seen: { answers: null }
-        says: { en: 2.0 answered none of the 24 requests., zh-CN: 24 个请求里，没有一个由 2.0 应答。 }
+        says: { en: 2.0 answered none of the 24 requests., zh-CN: 24 个请求里，没有一个由 2.0 响应。 }
       - says:
           en: 2.0 has $SEEN(newPods|pod|pods) against $SEEN(oldPods), and answered $SEEN(answers) of 24 requests. Each goes to a pod at random.
-          zh-CN: 新旧 Pod 数为 $SEEN(newPods) 比 $SEEN(oldPods)，24 个请求里有 $SEEN(answers) 个由 2.0 应答。每个请求都随机分给一个 Pod。
+          zh-CN: 新旧 Pod 数为 $SEEN(newPods) 比 $SEEN(oldPods)，24 个请求里有 $SEEN(answers) 个由 2.0 响应。每个请求都随机分给一个 Pod。
     turn:
       ask: { en: 'give 2.0 one request in six, on average.', zh-CN: 让 2.0 平均得到六分之一的请求。 }
       seen: { oldPods: 5, newPods: 1 }
@@ -226,7 +226,7 @@ stops:
 table:
   - [{ en: Strategy, zh-CN: 策略 }, { en: Visitors get, zh-CN: 访客遇到的 }, { en: Extra pods, zh-CN: 额外的 Pod }, { en: Way back, zh-CN: 如何回退 }]
   - [{ en: Rolling, zh-CN: 滚动 }, { en: Both for a while, zh-CN: 新旧短暂并存 }, { en: A few, zh-CN: 少量 }, { en: Another rollout, zh-CN: 再滚动一次 }]
-  - [{ en: Recreate, zh-CN: 重建 }, { en: An outage, zh-CN: 一段中断 }, { en: None, zh-CN: 不需要 }, { en: Another outage, zh-CN: 再中断一次 }]
+  - [{ en: Recreate, zh-CN: 重建 }, { en: An outage, zh-CN: 服务中断 }, { en: None, zh-CN: 不需要 }, { en: Another outage, zh-CN: 再中断一次 }]
   - [{ en: Blue-green, zh-CN: 蓝绿 }, { en: 'Old, then new', zh-CN: 先旧后新 }, { en: A full set, zh-CN: 一整套 }, { en: The selector, zh-CN: 改回选择算符 }]
   - [{ en: Canary, zh-CN: 金丝雀 }, { en: A share of each, zh-CN: 按比例分配 }, { en: A few, zh-CN: 少量 }, { en: Scale it to 0, zh-CN: 把新版缩到 0 }]
 
@@ -239,7 +239,7 @@ quiz:
     - text: { en: Blue-green, zh-CN: 蓝绿发布 }
       because: { en: 'The way back is quick, but until then every visitor gets the new version.', zh-CN: 回退虽快，可在回退之前，所有访客用的都是新版本。 }
     - text: { en: A rolling update, zh-CN: 默认的滚动更新 }
-      because: { en: 'It goes on to the end as long as the new pods are ready, whatever they answer.', zh-CN: 只要新 Pod 就绪，它就会一直换到底，不管应答的内容对不对。 }
+      because: { en: 'It goes on to the end as long as the new pods are ready, whatever they answer.', zh-CN: 只要新 Pod 就绪，更新就会进行到底，不管响应的内容对不对。 }
     - text: { en: A canary, zh-CN: 金丝雀发布 }
       right: true
       because: { en: The new version keeps its small share until you decide., zh-CN: 在你做出决定之前，新版本始终只有一小部分流量。 }

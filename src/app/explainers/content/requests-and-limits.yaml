@@ -17,7 +17,7 @@ wordings:
     - 节点还有剩余内存，为什么提示资源不足
 answer:
   en: A request is what is reserved for a program, and a limit is the most that it may use. The scheduler counts only requests, while at its CPU limit a container is throttled, and beyond its memory limit it is killed. Together they set the pod’s QoS class, and a node short of memory first evicts pods that exceed their requests.
-  zh-CN: 一个是为程序预留的量，另一个是它最多能用的量。调度器只看资源请求；资源限制则管运行时的用量，CPU 到了限制值会被限流，内存超过限制值则会被杀死。两者共同决定 Pod 的 QoS 类；节点内存不足时，用量超过请求值的 Pod 最先被驱逐。
+  zh-CN: 一个是为程序预留的量，另一个是它最多能用的量。调度器只看资源请求；资源限制则管运行时的用量，CPU 到了限制值会被限流，内存超限则容器被杀死。两者共同决定 Pod 的 QoS 类；节点内存不足时，用量超过请求值的 Pod 最先被驱逐。
 cluster:
   nodes:
     - { name: node-1, cpu: 4, memory: 2Gi }
@@ -156,7 +156,7 @@ stops:
       $KNOB(limit.line)
     says:
       en: busy gets twice its request, and is throttled (slowed down) at half a CPU.
-      zh-CN: busy 用到了请求值的两倍，到半个 CPU 的限制值时被限流。
+      zh-CN: busy 用到了请求值的两倍，达到限制值半个 CPU 时被限流。
     goal:
       output: { of: kubectl top pod busy, matches: \s(49\d|50\d)m\s }
     measures:
@@ -169,7 +169,7 @@ stops:
   - name: { en: Three classes, zh-CN: 三种 QoS 类 }
     text:
       en: These numbers give each pod a **quality of service (QoS) class**. `idle` is Guaranteed, because its requests equal its limits for both CPU and memory. Its limits alone would have been enough, because a limit without a request also becomes the request. We add [cache](pods/default/cache), which states no numbers and so is BestEffort, although it uses 900 MiB. Everything in between, like `busy`, is [Burstable](#chapter-output).
-      zh-CN: 这些数值还决定了 Pod 的**服务质量（QoS）类**。`idle` 的 CPU 和内存都是请求值等于限制值，属于 Guaranteed。其实只写限制值也行：没写请求值时，它会自动取限制值。新加的 [cache](pods/default/cache) 实际用了 900 MiB，却什么都没写，属于 BestEffort。介于两者之间的都是 [Burstable](#chapter-output)，比如 `busy`。
+      zh-CN: 这些数值还决定了 Pod 的**服务质量（QoS）类**。`idle` 的 CPU 和内存都是请求值等于限制值，属于 Guaranteed。其实只写限制值也行：请求值不写，就默认等于限制值。新加的 [cache](pods/default/cache) 实际用了 900 MiB，却两者都没写，属于 BestEffort。其余的 Pod 都是 [Burstable](#chapter-output)，比如 `busy`。
     keywords: [ QoS, Guaranteed, Burstable, BestEffort ]
     do:
       - apply: cache.yaml
@@ -187,7 +187,7 @@ stops:
   - name: { en: Who is evicted, zh-CN: 谁会被驱逐 }
     text:
       en: Borrowed CPU can be taken back, but borrowed memory cannot. [db](pods/default/db) requests 1200 MiB and fits, but as it uses them, [the node runs short](#chapter-output). Its agent, the kubelet, then **evicts** (ends) a pod. It begins with those that use more than they requested, so [cache](pods/default/cache) goes, although `db` uses more.
-      zh-CN: 借出去的 CPU 随时能收回，内存却不行。[db](pods/default/db) 请求 1200 MiB，放得下；等它真把内存用起来，[节点就吃紧了](#chapter-output)。这时 kubelet 会**驱逐** Pod，也就是终止它，而且先挑用量超过请求值的。所以走的是 [cache](pods/default/cache)，尽管 `db` 用得更多。
+      zh-CN: 借出去的 CPU 随时能收回，内存却不行。[db](pods/default/db) 请求 1200 MiB，放得下；等它真把内存用起来，[节点就吃紧了](#chapter-output)。这时 kubelet 会**驱逐** Pod，也就是终止它，而且先挑用量超过请求值的。被驱逐的是 [cache](pods/default/cache)，尽管 `db` 用得更多。
     keywords: [ Evicted, 'The node was low on resource: memory', MemoryPressure, node-pressure eviction, 节点压力驱逐 ]
     do:
       - run: kubectl delete pod busy
@@ -199,7 +199,7 @@ stops:
     view: { name: cluster, layers: [ requests, memory-use ], without: [ lanes ] }
     says:
       en: The kubelet evicts cache, which had requested none of the memory that it used.
-      zh-CN: kubelet 驱逐了 cache，因为它用的内存一点也没有请求过。
+      zh-CN: kubelet 驱逐了 cache，因为它占用内存，却没设请求值。
     goal:
       - objects: { kind: pod, name: cache, where: { status.reason: Evicted } }
       - objects: { kind: pods, where: { status.phase: Running }, count: 2 }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [拓扑分布约束是什么, maxSkew 是什么意思, 如何把副本打散到多个可用区, Pod 为什么分布不均匀]
 answer:
   en: Spreading is only a preference, unless you make it a rule. That rule, a topology spread constraint, is checked only when a pod is placed. A rollout or a scale-down can undo it, and nothing moves the pods back.
-  zh-CN: 不写成规则，分散就只是一种偏好。这种规则叫拓扑分布约束，只在放置 Pod 的那一刻检查。滚动更新和缩容都可能破坏分布，事后也没有谁会挪动 Pod。
+  zh-CN: 不写成规则，分散就只是一种偏好。这种规则叫拓扑分布约束，只在调度 Pod 的那一刻检查。滚动更新和缩容都可能破坏分布，事后也没有谁会挪动 Pod。
 
 cluster:
   nodes:
@@ -57,7 +57,7 @@ stops:
   - name: { en: A fourth copy must keep the zones even, zh-CN: 第四个副本不能破坏均衡 }
     text:
       en: 'A power cut can take out a whole building of machines, a **zone**. So your site should run in both of ours. A **topology spread constraint** makes that a rule: no zone may get ahead of another by more than `maxSkew` pods. Add [a fourth copy](#decision-pod). It tries [every node](nodes//*), and the emptiest of those that the rule allows gets it.'
-      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该两个可用区里都有。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。它会试遍[各个节点](nodes//*)，最后去约束允许的节点里最空的那个。
+      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该分布在两个可用区。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。它会试遍[各个节点](nodes//*)，在约束允许的节点中选最空的。
     keywords: [topologySpreadConstraints, topologyKey, didn't match pod topology spread constraints]
     do:
       - { apply: site.yaml, replace: [{ from: 'replicas: 3', to: 'replicas: 4' }] }
@@ -79,26 +79,26 @@ stops:
   - name: { en: A rollout, zh-CN: 滚动更新 }
     text:
       en: Now your site gets a new image, and a **rollout** replaces a few pods at a time. Old and new pods have the same label, so [the rule](#board-rule) counts them together. Where it allows both zones, the much larger node-3 scores best. We stop as the last new pod is placed. An old pod still [counts](#board-count) for zone-a.
-      zh-CN: 现在网站换用新镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 落位的时刻：zone-a 还有一个旧 Pod 被[计入](#board-count)。
+      zh-CN: 现在网站换用新镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 调度完成时：zone-a 还有一个旧 Pod 被[计入](#board-count)。
     do:
       - { apply: site.yaml, replace: [{ from: 'http-echo:1.0', to: 'http-echo:1.0.0' }] }
     view: { name: scheduling, section: board, lastStep: 8 }
     subject: [podCount]
     says:
       en: Old and new pods count together, so every placement obeys the rule.
-      zh-CN: 新旧 Pod 一起计数，所以每一次放置都合乎约束。
+      zh-CN: 新旧 Pod 一起计数，所以每次调度都符合约束。
     goal:
       objects: { kind: deployment, name: site, where: { metadata.generation: 3, status.updatedReplicas: 4 } }
 
   - name: { en: The old pods leave, zh-CN: 旧 Pod 退场 }
     text:
       en: Then that old pod is removed, and nobody checks the rule at a removal. Watch [the two counts](#board-count). Below the nodes, [each line](#board-lines) is one pod from its placement to its removal, so you can see which ones overlapped.
-      zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有谁会检查约束。留意[两边的数量](#board-count)。节点下方的[每条线](#board-lines)是一个 Pod 从落位到删除的过程，可以看出哪些新旧 Pod 曾经并存。
+      zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有谁会检查约束。留意[两边的数量](#board-count)。节点下方的[每条线](#board-lines)是一个 Pod 从调度到删除的过程，可以看出哪些新旧 Pod 曾经并存。
     view: &board { name: scheduling, section: board }
     subject: [podCount]
     says:
       en: The old pods counted while the new ones were placed, so the rollout ends one to three.
-      zh-CN: 放置新 Pod 时旧 Pod 也被计入，结果更新完成后是一比三。
+      zh-CN: 调度新 Pod 时旧 Pod 也被计入，结果更新完成后是一比三。
     goal:
       - *four
       - objects: { kind: pods, where: { spec.nodeName: node-3 }, count: 3 }
@@ -136,14 +136,14 @@ stops:
       zh-CN: 到了夜里，网站只需要两个副本，四个里要删掉两个。留意[各可用区的数量](#board-count)。
     aside:
       en: The ReplicaSet controller chooses. Among healthy pods, it picks those on the most crowded node, without recounting. A `kubectl rollout restart` would spread them again.
-      zh-CN: 删哪些由 ReplicaSet 控制器决定。Pod 都健康时，挤在同一节点上的先删，中途也不重新计数。执行 `kubectl rollout restart`，可以让它们按约束重新调度。
+      zh-CN: 删哪些由 ReplicaSet 控制器决定。Pod 都健康时，先删挤在同一节点上的，中途也不重新计数。执行 `kubectl rollout restart`，可以让它们按约束重新调度。
     keywords: [scale down, 缩容]
     poll:
       question: { en: We scale down to two copies. Is each zone sure to keep one?, zh-CN: 缩容到两个副本，两个可用区一定各留一个吗？ }
       options:
         - { en: 'Yes, by the rule', zh-CN: 一定，有约束保证 }
         - { en: 'No, both may be in one', zh-CN: 不一定，可能同在一区 }
-        - { en: 'Yes, after a pod moves', zh-CN: 一定，Pod 会被挪匀 }
+        - { en: 'Yes, after a pod moves', zh-CN: 一定，Pod 会被重排 }
       right: 1
       whyNot:
         - en: The scheduler uses the rule only to place new pods, and takes no part in a scale-down.
@@ -156,7 +156,7 @@ stops:
     subject: [podCount]
     says:
       en: The rule counts only when a pod is placed. Both copies in zone-b were removed.
-      zh-CN: 约束只在放置 Pod 时起作用，zone-b 的两个副本都被删了。
+      zh-CN: 约束只在调度 Pod 时起作用，zone-b 的两个副本都被删了。
     goal:
       - objects: { kind: pods, count: 2 }
       - objects: { kind: pods, where: { spec.nodeName: node-3 }, count: 0 }
@@ -164,7 +164,7 @@ stops:
   - name: { en: 'How uneven may it be?', zh-CN: 允许差多少 }
     text:
       en: '`maxSkew` is a ceiling, and not a goal. We create the Deployment afresh. Within the rule, the large node-3 scores best, so [zone-b](#board-count) takes as great a lead as you allow.'
-      zh-CN: '`maxSkew` 是上限，不是目标。我们重新创建这个 Deployment。只要约束允许，配置高的 node-3 就得分最高，所以你允许差多少，[zone-b](#board-count) 就尽量领先多少。'
+      zh-CN: '`maxSkew` 是上限，不是目标。我们重新创建这个 Deployment。只要约束允许，配置高的 node-3 就得分最高，所以你允许差多少，[zone-b](#board-count) 就尽量多出多少。'
     knobs:
       - { name: replicas, label: { en: Replicas, zh-CN: 副本数 }, min: 2, max: 6, start: 5 }
       - { name: skew, label: maxSkew, min: 1, max: 4, start: 3 }
@@ -204,7 +204,7 @@ quiz:
     - text: { en: The pods are rearranged to two and two, zh-CN: Pod 被重新排成二比二 }
       because: { en: The scheduler decides only about the new pod., zh-CN: 调度器只为新 Pod 做决定。 }
     - text: { en: The new pod stays Pending, zh-CN: 新 Pod 一直处于 Pending }
-      because: { en: The rule only keeps a pod out of a zone that is ahead. Zone B is allowed., zh-CN: 约束只是不让 Pod 进入领先的可用区，B 区是允许的。 }
+      because: { en: The rule only keeps a pod out of a zone that is ahead. Zone B is allowed., zh-CN: 约束只是不让 Pod 进入偏多的可用区，B 区是允许的。 }
     - text: { en: The new pod goes to zone B, zh-CN: 新 Pod 进入 B 区 }
       right: true
       because: { en: 'The other pods stay where they are, so it ends three to one.', zh-CN: 其他 Pod 原地不动，最后是三比一。 }

@@ -51,7 +51,7 @@ stops:
   - name: { en: Numbered pods, zh-CN: 带编号的 Pod }
     text:
       en: Your database has three members, and each holds its own data, so they cannot be swapped. Watch [a StatefulSet](statefulsets.apps/default/db) start them. Each [pod](newPods) gets a number, its **ordinal**, and starts only when the one before it is ready. Each also gets [a claim](persistentvolumeclaims/default/data-db-*) (**PVC**) for its own disk, and a DNS name through [a headless Service](services/default/db).
-      zh-CN: 你的数据库有三个成员，各存各的数据，不能互换。看 [StatefulSet](statefulsets.apps/default/db) 怎样启动它们。每个 [Pod](newPods) 都有编号，叫做**序号**，前一个就绪后才轮到下一个启动。它们还各用一个 **PVC** 申请[自己的磁盘](persistentvolumeclaims/default/data-db-*)，并通过[无头 Service](services/default/db) 得到固定的域名。
+      zh-CN: 你的数据库有三个成员，各存各的数据，不能互换。看 [StatefulSet](statefulsets.apps/default/db) 怎样启动它们。每个 [Pod](newPods) 都有编号，叫作**序号**，前一个就绪后才轮到下一个启动。它们还各用一个 **PVC** 申请[自己的磁盘](persistentvolumeclaims/default/data-db-*)，并通过[无头 Service](services/default/db) 得到固定的域名。
     keywords: [volumeClaimTemplates, sts, 有序部署]
     do:
       - apply: db.yaml
@@ -110,7 +110,7 @@ stops:
   - name: { en: A pod is lost, zh-CN: 途中丢了一个 Pod }
     text:
       en: An accident should not spread a version that is still on trial. With the partition at 2, we delete [db-0](pods/default/db-0). It comes back with 7.2, although the StatefulSet now asks for 7.4. The StatefulSet remembers its previous **revision**, or version of the pod’s description, and uses that for the lower ordinals.
-      zh-CN: 还在试用的版本，不该因为一次意外就扩散开。分区值为 2 时，我们删掉 [db-0](pods/default/db-0)。StatefulSet 里写的已是 7.4，它回来时却仍是 7.2：StatefulSet 保存着上一个**修订版本**，即旧的 Pod 模板，序号小于分区值的 Pod 都照它重建。
+      zh-CN: 还在试用的版本，不该因为一次意外就扩散开。分区值为 2 时，我们删掉 [db-0](pods/default/db-0)。StatefulSet 里写的已是 7.4，它重建后却仍是 7.2：StatefulSet 保存着上一个**修订版本**，即旧的 Pod 模板，序号小于分区值的 Pod 都照它重建。
     poll:
       question: { en: We delete db-0 during the canary. What happens?, zh-CN: 金丝雀发布期间删掉 db-0，会怎样？ }
       options:
@@ -170,7 +170,7 @@ stops:
   - name: { en: The disks stay, zh-CN: 磁盘会留下 }
     text:
       en: Scaling down follows the same order. We save a file on each disk, and ask for one replica. `db-2` goes before `db-1` does, and [db-0](pods/default/db-0) remains. [All three claims](persistentvolumeclaims/default/data-db-*) stay, and a pod that returns will find its data again. By default they even outlive the StatefulSet, so you have to delete them yourself.
-      zh-CN: 缩容也是这个顺序。我们在每块磁盘上存一个文件，再缩到一个副本，于是先删 `db-2`，再删 `db-1`，留下 [db-0](pods/default/db-0)。[三个 PVC](persistentvolumeclaims/default/data-db-*) 却都还在，以后 Pod 回来，还能找到自己的数据。默认情况下，即使删除 StatefulSet 它们也会保留，需要手动清理。
+      zh-CN: 缩容也是这个顺序。我们在每块磁盘上存一个文件，再缩到一个副本，于是先删 `db-2`，再删 `db-1`，留下 [db-0](pods/default/db-0)。[三个 PVC](persistentvolumeclaims/default/data-db-*) 却都还在，以后 Pod 重建，还能找到自己的数据。默认情况下，即使删除 StatefulSet 它们也会保留，需要手动清理。
     do:
       - run: kubectl exec db-0 -- sh -c 'echo Ann > /data/customers'
       - run: kubectl exec db-1 -- sh -c 'echo Bo > /data/customers'

@@ -14,7 +14,7 @@ wordings:
     - master 节点为什么不运行 Pod
 answer:
   en: A taint is a “keep out” sign on a machine. NoSchedule keeps new pods away, and NoExecute evicts running ones too. A toleration permits a pod there, but does not attract it.
-  zh-CN: 污点是挂在机器上的“闲人免进”。NoSchedule 不接收新 Pod，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
+  zh-CN: 污点是挂在机器上的“闲人免进”。NoSchedule 挡住新 Pod，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
 cluster:
   nodes:
     - { name: node-1, cpu: 8, zone: zone-a }
@@ -152,7 +152,7 @@ stops:
   - name: { en: A toleration, zh-CN: 容忍度 }
     text:
       en: The team’s own pods need a way in. A **toleration** in a pod names a taint that it will put up with. [Their pod report](#decision-pod) has one for the taint of [node-2](nodes//node-2). Watch the filter, and then the scores.
-      zh-CN: 数据团队自己的 Pod 总得进得去。在 Pod 里写上**容忍度**，就表示它不介意某个污点。[他们的 Pod report](#decision-pod) 就容忍 [node-2](nodes//node-2) 的污点。先看过滤，再看打分。
+      zh-CN: 数据团队自己的 Pod 总得进得去。在 Pod 里写上**容忍度**，就表示它不介意某个污点。他们的 Pod [report](#decision-pod) 能容忍 [node-2](nodes//node-2) 的污点。先看过滤，再看打分。
     poll:
       question:
         en: report tolerates the taint of node-2. Where may it run?
@@ -176,7 +176,7 @@ stops:
     subject: [nodes//node-1]
     says:
       en: A toleration permits, but does not attract. The emptier node-1 wins.
-      zh-CN: 容忍度只是允许，并不吸引。更空的 node-1 胜出。
+      zh-CN: 容忍不等于优先去。更空的 node-1 胜出。
     goal:
       objects: { kind: pods, selector: app=report, where: { spec.nodeName: node-1 }, count: 1 }
 
@@ -201,7 +201,7 @@ stops:
   - name: { en: The taint becomes NoExecute, zh-CN: 污点改成 NoExecute }
     text:
       en: One copy of [your site](pods/default/site-*) was on node-2 before the taint, and has been left alone. Now the team changes to the strictest effect, **NoExecute**. Watch that copy, and your visitors.
-      zh-CN: '[你的网站](pods/default/site-*)有一个副本比污点来得早，一直留在 node-2 上。现在数据团队改用最严格的效果 **NoExecute**。留意那个副本，还有你的访客。'
+      zh-CN: '[你的网站](pods/default/site-*)有一个副本在打污点前就到了 node-2，一直没走。现在数据团队改用最严格的效果 **NoExecute**。留意那个副本，还有你的访客。'
     aside:
       en: '`train` stays, because a toleration that names no effect covers all three. A failed node gets a NoExecute taint too, which by default pods tolerate for five minutes.'
       zh-CN: '`train` 留了下来，因为不写效果的容忍度对三种效果都适用。节点故障时，Kubernetes 也会打上 NoExecute 污点，Pod 默认容忍它五分钟。'

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Service 不通的排查步骤, 连接被拒绝是什么原因, 访问 Pod 超时怎么办, Pod 是 Running 却连不上, Service 访问不通怎么排查, 浏览器为什么打不开我的应用]
 answer:
   en: Running only means that a program has started, and not that anything leads to it. A request also needs a way in, a name that DNS knows, a Service that selects a ready pod, the port on which the program listens, and no NetworkPolicy that blocks it. Follow the request, and check these in turn.
-  zh-CN: Running 只说明程序启动了，并不说明有路通向它。请求要到达，还需要有入口、DNS 认识这个名字、Service 选中了已就绪的 Pod、端口上确实有程序监听，并且没有被 NetworkPolicy 拦下。顺着请求的去向，逐项检查即可。
+  zh-CN: Running 只说明程序启动了，并不说明有路通向它。请求要送达，还得满足几点：有入口，DNS 能解析名字，Service 选中了就绪的 Pod，端口有程序监听，NetworkPolicy 没有拦截。顺着请求的去向，逐项检查即可。
 
 cluster: { nodes: 2, options: { network.plugin: calico } }
 files:
@@ -168,7 +168,7 @@ stops:
   - name: { en: Readiness, zh-CN: 就绪状态 }
     text:
       en: We correct the selector, and the request fails just as before. [The pod](pods/default/web) is Running, but [0/1 ready](#chapter-output), and a Service uses only ready pods. Its **readiness probe**, a regular test by the node, asks the wrong port. `kubectl describe pod` shows each failure.
-      zh-CN: 改正选择算符之后，请求还是同样失败。[Pod](pods/default/web) 虽然是 Running，[READY 却是 0/1](#chapter-output)，而 Service 只把请求发给就绪的 Pod。原来它的**就绪探针**，也就是节点对它的定期检查，探测了错误的端口。用 `kubectl describe pod` 可以看到失败的记录。
+      zh-CN: 改正选择算符之后，请求照样失败。[Pod](pods/default/web) 虽然是 Running，[READY 却是 0/1](#chapter-output)，而 Service 只把请求发给就绪的 Pod。原来它的**就绪探针**，也就是节点对它的定期检查，探测了错误的端口。用 `kubectl describe pod` 可以看到失败的记录。
     keywords: [0/1 Running]
     do:
       - { apply: shop.yaml, replace: [{ from: 'app: wbe', to: 'app: web' }] }
@@ -190,7 +190,7 @@ stops:
   - name: { en: The port, zh-CN: 端口 }
     text:
       en: We create [the pod](pods/default/web) again with a working probe. At last the request reaches it, at the Service’s **targetPort**, 80. But the server listens on 8080, as [the pod declares](#chapter-output). A program that listens only on `127.0.0.1` refuses callers in the same way.
-      zh-CN: 改好探针，重建 [Pod](pods/default/web)。请求终于到了它那里，走的是 Service 的 **targetPort**，即 80 端口。可是服务器监听的是 8080，[Pod 里也是这样声明的](#chapter-output)。如果程序只监听 `127.0.0.1`，连接也会这样被拒绝。
+      zh-CN: 改好探针，重建 [Pod](pods/default/web)。请求终于到达 Pod，发往 Service 的 **targetPort**，即 80 端口。可是服务器监听的是 8080，[Pod 里也是这样声明的](#chapter-output)。如果程序只监听 `127.0.0.1`，连接也会这样被拒绝。
     keywords: [targetPort, 127.0.0.1]
     do:
       - run: kubectl delete pod web
@@ -223,7 +223,7 @@ stops:
       right: 2
       whyNot:
         - en: A refusal is a reply, and packets that are dropped get no reply at all.
-          zh-CN: 拒绝连接也是一种回应，而被丢弃的数据包得不到任何回应。
+          zh-CN: 拒绝连接也是一种响应，而被丢弃的数据包得不到任何响应。
         - en: 403 is an answer from a web server, and this request never reaches the server.
           zh-CN: 403 是 Web 服务器给出的响应，而这个请求根本没有到达服务器。
     label: { en: without the label, zh-CN: 没有标签 }
@@ -303,7 +303,7 @@ stops:
         says: { en: 'Timed out: the policy does not let role=$KNOB(role) in.', zh-CN: 超时：策略不放行 role=$KNOB(role)。 }
       - seen: { answer: refused }
         says: { en: 'Refused: nothing in the pod listens on port $KNOB(target).', zh-CN: 连接被拒绝：Pod 里没有程序监听 $KNOB(target) 端口。 }
-      - says: { en: 'The request arrives, and nginx answers.', zh-CN: 请求到达了，nginx 作出了应答。 }
+      - says: { en: 'The request arrives, and nginx answers.', zh-CN: 请求到达了，nginx 返回了响应。 }
     turn:
       ask: { en: make the request arrive., zh-CN: 让请求顺利到达。 }
       seen: { answer: Welcome }

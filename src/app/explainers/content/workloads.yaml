@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Deployment 和 StatefulSet 的区别, DaemonSet 的特点和使用场景, 常见的工作负载控制器有哪些, 有状态应用和无状态应用的区别, 如何在每个节点上运行一个 Pod, 什么是 Deployment, 数据库应该用哪种工作负载]
 answer:
   en: It depends on whether the copies of your program are all alike, each keep their own data, or are needed on every machine. A Deployment runs interchangeable pods, for stateless applications, while a StatefulSet gives each pod a stable network identity and its own storage, and starts them in order, as databases need. A DaemonSet runs one pod on every eligible node, for agents such as log collectors.
-  zh-CN: 要看程序的各个实例是完全一样，是各存各的数据，还是每台机器都得有一个。Deployment 的 Pod 可以互相替代，适合无状态应用；StatefulSet 给每个 Pod 固定的网络标识和专属的存储，并按顺序启停，适合数据库这类有状态应用。DaemonSet 在每个符合条件的节点上各运行一个 Pod，适合日志采集这类守护进程。
+  zh-CN: 这要看程序的各个实例：是完全一样，各存各的数据，还是每台机器各需一个。Deployment 的 Pod 可以互相替代，适合无状态应用；StatefulSet 给每个 Pod 固定的网络标识和专属的存储，并按顺序启停，适合数据库这类有状态应用。DaemonSet 在每个符合条件的节点上各运行一个 Pod，适合日志采集这类守护进程。
 
 cluster:
   nodes: 2
@@ -68,7 +68,7 @@ stops:
   - name: { en: Interchangeable pods, zh-CN: 可以互相替代的 Pod }
     text:
       en: 'Your website needs two servers, and it does not matter which one answers. They are **stateless**: they keep no data. An object that makes and replaces pods for you is a **workload**, and the one for this case is [a Deployment](deployments.apps/default/web). Watch it make [two pods](newPods) with random names.'
-      zh-CN: 你的网站需要两个服务器，由哪个应答都一样。它们是**无状态**的，自己不存数据。替你创建和补充 Pod 的对象叫**工作负载**，适合这种情况的是 [Deployment](deployments.apps/default/web)。看，它创建了[两个 Pod](newPods)，名字是随机的。
+      zh-CN: 你的网站需要两个服务器，由哪个响应都一样。它们是**无状态**的，自己不存数据。替你创建和补充 Pod 的对象叫**工作负载**，适合这种情况的是 [Deployment](deployments.apps/default/web)。看，它创建了[两个 Pod](newPods)，名字是随机的。
     do:
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
     play: [createReplicaSet]
@@ -99,7 +99,7 @@ stops:
   - name: { en: One pod on each node, zh-CN: 每个节点一个 Pod }
     text:
       en: Some programs look after the machine itself, by collecting its logs or setting up its network. Every **node**, or machine of the cluster, needs exactly one copy. We add [a DaemonSet](daemonsets.apps/default/agent), which has no `replicas` field at all. There are two worker nodes, so it makes [two pods](newPods), one on each. DaemonSets also run the agents of storage and monitoring systems.
-      zh-CN: 有些程序是为机器本身服务的，比如采集日志、配置网络，集群里的每台机器，即每个**节点**，都恰好需要一份。我们加上 [DaemonSet](daemonsets.apps/default/agent)，它根本没有 `replicas` 字段。工作节点有两个，它就创建[两个 Pod](newPods)，每个节点一个。存储系统和监控系统的代理程序，通常也用 DaemonSet 来运行。
+      zh-CN: 有些程序是为机器本身服务的，比如采集日志、配置网络。集群里的每台机器（**节点**）都恰好需要一份。我们加上 [DaemonSet](daemonsets.apps/default/agent)，它根本没有 `replicas` 字段。工作节点有两个，它就创建[两个 Pod](newPods)，每个节点一个。存储系统和监控系统的代理程序，通常也用 DaemonSet 来运行。
     keywords: [DaemonSet, ds, 守护进程集]
     do:
       - apply: agent.yaml
@@ -164,7 +164,7 @@ stops:
   - name: { en: Add a node, zh-CN: 增加一个节点 }
     text:
       en: Finally we add nodes. [The DaemonSet](daemonsets.apps/default/agent) gives each [a pod](newPods) at once, although nobody edited anything. [The Deployment](deployments.apps/default/web) and [the StatefulSet](statefulsets.apps/default/db) still have the two pods that we asked for, so they do nothing. All three are for programs that keep running. Work that ends belongs in a Job or a CronJob.
-      zh-CN: 最后增加节点。谁也没改配置，[DaemonSet](daemonsets.apps/default/agent) 就立刻给每个新节点配上了[一个 Pod](newPods)。[Deployment](deployments.apps/default/web) 和 [StatefulSet](statefulsets.apps/default/db) 要的两个副本都在，所以毫无动静。这三种工作负载都用于长期运行的程序；做完就结束的任务，要用 Job 或 CronJob。
+      zh-CN: 最后增加节点。谁也没改配置，[DaemonSet](daemonsets.apps/default/agent) 就立刻给每个新节点配上了[一个 Pod](newPods)。[Deployment](deployments.apps/default/web) 和 [StatefulSet](statefulsets.apps/default/db) 都已有两个副本，所以毫无动静。这三种工作负载都用于长期运行的程序；做完就结束的任务，要用 Job 或 CronJob。
     knobs:
       - { name: added, label: { en: Nodes to add, zh-CN: 增加几个节点 }, min: 1, max: 3, start: 1 }
     do:
@@ -199,7 +199,7 @@ quiz:
   stop: 5
   ask:
     en: An order service saves everything in a separate database. You want three copies of it, and today the cluster has three nodes. Which kind fits best?
-    zh-CN: 某订单服务把所有数据都存进另外的数据库。你想运行三个副本，集群目前正好有三个节点。用哪种最合适？
+    zh-CN: 某订单服务把所有数据都存进独立的数据库。你想运行三个副本，集群目前正好有三个节点。用哪种最合适？
   options:
     - text: Deployment
       right: true

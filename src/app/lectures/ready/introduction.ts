@@ -52,7 +52,7 @@ const DEPLOYMENT: Selection = {
       name: text('Each node starts its pod', '各节点启动自己的 Pod'),
       says: text(
         'Each node has an agent for that, the kubelet. All three pods now run.',
-        '这件事由各节点的代理 kubelet 来做。三个 Pod 都运行起来了。',
+        '这由节点上的代理程序 kubelet 负责。三个 Pod 都运行起来了。',
       ),
       subject: SITE_PODS,
       scene: { cause: undefined },
@@ -66,7 +66,7 @@ const SERVICE: Selection = {
     opening: { scene: { layers: ['addresses'] } },
     1: {
       poll: vote(
-        text('We add a Service, and a visitor calls it. Which pod answers?', '加上 Service，一位访客来访问它。哪个 Pod 响应？'),
+        text('We add a Service, and a visitor calls it. Which pod answers?', '加上 Service，来了一位访客。哪个 Pod 响应？'),
         [text('Always the first', '总是第一个'), text('Then the other two would be idle.', '那样另外两个就闲着了。')],
         [text('All three at once', '三个一起'), text('A visit needs only one answer.', '一次访问只需要一个响应。')],
         [text('Any one of them', '其中任意一个')],
@@ -88,11 +88,11 @@ const HEALING: Selection = {
   changes: {
     2: {
       question: text('The container on node-2 crashes. What happens?', 'node-2 上的容器崩溃了，会怎样？'),
-      says: text('The pod keeps its name and its node, and counts 1 restart.', 'Pod 的名字和节点都没变，只记了一次重启。'),
+      says: text('The pod keeps its name and its node, and counts 1 restart.', 'Pod 的名字和节点都没变，只是重启了一次。'),
       scene: { ...ONLY_NODES, ...ringed('default/$POD(site@node-2)'), layers: ['names'] },
     },
     3: {
-      says: text('It has created a new pod on node-2, so there are three again.', '它在 node-2 上新建了一个 Pod，又凑齐了三个。'),
+      says: text('It has created a new pod on node-2, so there are three again.', '控制器补建的 Pod 在 node-2 上，又凑齐三个。'),
       subject: ['newPods', 'kube-controller-manager'],
       scene: PLAIN_CLUSTER,
       seat: {
@@ -113,7 +113,7 @@ const HEALING: Selection = {
       ),
       says: text(
         'One visit in three fails, until node-2 is marked as lost: NotReady.',
-        '三次访问就有一次失败，直到 node-2 被标为失联：NotReady。',
+        '三分之一的访问失败，直到 node-2 被标为失联：NotReady。',
       ),
       scene: { without: ['lanes'] },
     },
@@ -121,7 +121,7 @@ const HEALING: Selection = {
       name: text('Five minutes later', '又过了五分钟'),
       says: text(
         'The lost pod is given up, or evicted. A new one runs on another node.',
-        '失联的 Pod 被放弃，也就是驱逐。新的 Pod 在别的节点上运行。',
+        '集群放弃失联的 Pod，这叫驱逐。新 Pod 在别的节点上运行。',
       ),
       scene: PLAIN_CLUSTER,
     },

@@ -53,7 +53,7 @@ const SETTINGS: Selection = {
   changes: {
     1: {
       name: text('A new cluster, where the price comes from a ConfigMap', '新集群：价格从 ConfigMap 读取'),
-      says: text('The ConfigMap says 12. A new pod gets that as its variable PRICE.', 'ConfigMap 里是 12，新 Pod 把它用作环境变量 PRICE。'),
+      says: text('The ConfigMap says 12. A new pod gets that as its variable PRICE.', 'ConfigMap 里是 12，它成了新 Pod 的环境变量 PRICE。'),
       scene: ONLY_NODES,
     },
     3: {
@@ -67,14 +67,14 @@ const SETTINGS: Selection = {
         [text('Empty', '变成空的'), text('Changing a ConfigMap does nothing to a variable.', '修改 ConfigMap 不会影响环境变量。')],
       ),
       says: text('The ConfigMap says 20, but the pod keeps the 12 that it started with.', 'ConfigMap 已是 20，Pod 手里却还是启动时的 12。'),
-      goal: visitorsGet({ contains: 'Today: 12' }),
+      goal: visitorsGet({ contains: '¥ 12' }),
       subject: ['configmaps/default/site', 'variable:PRICE'],
       scene: ONLY_NODES,
     },
     4: {
       name: text('We restart the Deployment', '重启 Deployment'),
-      says: text('The new pod copies the new value, and visitors get 20.', '新 Pod 复制到了新的值，访客看到的是 20。'),
-      goal: visitorsGet({ contains: 'Today: 20' }),
+      says: text('The new pod copies the new value, and visitors get 20.', '新 Pod 拿到了新值，访客看到的是 20。'),
+      goal: visitorsGet({ contains: '¥ 20' }),
       scene: { ...CLOSED_PODS, output: undefined },
     },
   },
@@ -102,7 +102,7 @@ const CRASH: Selection = {
       poll: vote(
         text('The program keeps exiting. Which command says why?', '程序不停地退出，哪条命令能查到原因？'),
         [text('kubectl get pods', 'kubectl get pods'), text('That shows the state, and not its cause.', '它只显示状态，不说原因。')],
-        [text('kubectl exec site', 'kubectl exec site'), text('There is no running container to enter.', '没有运行中的容器可以进入。')],
+        [text('kubectl exec site', 'kubectl exec site'), text('There is no running container to enter.', '容器没在运行，进不去。')],
         [text('kubectl logs site', 'kubectl logs site')],
       ),
       scene: ONLY_NODES,
@@ -136,7 +136,7 @@ const STORAGE: Selection = {
     2: { name: text('We ask for a disk, with a claim', '用 PVC 申请一块磁盘'), subject: [], scene: ONLY_NODES },
     3: {
       name: text('A new pod uses the claim', '新 Pod 用上这个 PVC'),
-      says: text('The claim gets a disk, and Ann writes her review again.', 'PVC 得到了磁盘，Ann 重新写下评价。'),
+      says: text('The claim gets a disk, and Ann writes her review again.', 'PVC 申请到磁盘，Ann 重新写下评价。'),
       scene: ONLY_NODES,
     },
     4: {
@@ -144,7 +144,7 @@ const STORAGE: Selection = {
       name: text('We move the site to node-2', '把网站搬到 node-2'),
       says: text(
         'Visits fail until the new pod has the disk. Then Ann’s stars are back.',
-        '新 Pod 拿到磁盘之前访问会失败，之后 Ann 的星星又回来了。',
+        '访问暂时失败。新 Pod 拿到磁盘后，Ann 的星星又回来了。',
       ),
       subject: ['visitorWindow'],
     },

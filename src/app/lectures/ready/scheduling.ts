@@ -13,7 +13,7 @@ const CHOICE: Selection = {
       ),
     },
     3: { subject: ['nodes//node-1'] },
-    4: { question: text('Six CPUs are free in all. huge requests 4. What happens?', '空闲的 CPU 一共六个，huge 请求 4 个，会怎样？') },
+    4: { question: text('Six CPUs are free in all. huge requests 4. What happens?', '空闲的 CPU 共 6 个，huge 请求 4 个，会怎样？') },
   },
 };
 
@@ -28,7 +28,7 @@ const AFFINITY: Selection = {
         ),
         [
           text('All four', '四个都能'),
-          text('The rule is required, so no two may share a node.', '规则是必需的，两个副本不能共用一个节点。'),
+          text('The rule is required, so no two may share a node.', '这是硬性规则，两个副本不能共用一个节点。'),
         ],
         [text('Three', '三个')],
         [text('Still one', '还是一个'), text('Each copy is placed separately.', '每个副本是单独调度的。')],
@@ -45,7 +45,7 @@ const SPREAD: Selection = {
       name: text('We add a fourth copy', '加上第四个副本'),
       says: text(
         'zone-b was already one ahead, so it goes to zone-a: two and two.',
-        'zone-b 已经多出一个，所以它去了 zone-a，两边各两个。',
+        'zone-b 已经多出一个，新副本就去了 zone-a，两边各两个。',
       ),
       subject: ['podCount'],
     },
@@ -78,9 +78,9 @@ const TAINTS: Selection = {
         'The data team’s pod, report, tolerates the taint. Where may it run?',
         '数据团队的 Pod report 容忍这个污点，它可以去哪里？',
       ),
-      says: text('A toleration permits, but does not attract: report went to node-1.', '容忍度只是允许，并不吸引：report 去了 node-1。'),
+      says: text('A toleration permits, but does not attract: report went to node-1.', '可以去不等于优先去：report 去了 node-1。'),
     },
-    3: { name: text('Their pod train also asks for the node’s label', '他们的 Pod train 还要求节点带上标签') },
+    3: { name: text('Their pod train also asks for the node’s label', '他们的 Pod train 还指定了节点标签') },
     4: {
       name: text('We make the taint stricter: NoExecute', '把污点改得更严：NoExecute'),
       goal: { objects: { kind: 'pods', selector: 'app=site', where: { 'spec.nodeName': 'node-1' }, count: 3 } },
@@ -100,7 +100,7 @@ const PREEMPTION: Selection = {
   steps: [2, 4],
   changes: {
     2: {
-      name: text('A new cluster, in which batch gets the last free node', '新集群：batch 拿到了最后一个空节点'),
+      name: text('A new cluster, in which batch gets the last free node', '新集群：batch 占了最后一个空节点'),
       says: text('Both nodes are full. site has priority 100, and batch only 10.', '两个节点都满了。site 的优先级是 100，batch 只有 10。'),
       goal: { objects: { kind: 'pod', name: 'batch', where: { 'status.phase': 'Running' } } },
       subject: ['pods/default/batch'],

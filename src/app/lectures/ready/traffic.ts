@@ -32,7 +32,7 @@ const NAMES: Selection = {
   changes: {
     2: {
       name: text('The pod client asks DNS for the name site', 'Pod client 向 DNS 查询 site 这个名字'),
-      says: text('DNS answers with the address of the Service site: 10.96.0.80.', 'DNS 回答的是 Service site 的地址：10.96.0.80。'),
+      says: text('DNS answers with the address of the Service site: 10.96.0.80.', 'DNS 返回的是 Service site 的地址：10.96.0.80。'),
       subject: ['pods/default/client'],
       scene: { output: undefined, layers: [], without: ['namespaces', 'services'] },
     },
@@ -53,12 +53,12 @@ const TYPES: Selection = {
     2: {
       question: text(
         'NodePort opens a port on each node. What does node-1 do with a visit?',
-        'NodePort 在每个节点上开端口。node-1 收到访问会怎么做？',
+        'NodePort 在每个节点上开端口。node-1 收到请求会怎么做？',
       ),
       scene: { without: ['visitors'] },
     },
     3: {
-      says: text('Visitors get one public address. Its load balancer picks a node.', '访客得到一个对外的地址，由负载均衡器挑选节点。'),
+      says: text('Visitors get one public address. Its load balancer picks a node.', '访客从对外地址进来，由负载均衡器挑选节点。'),
       subject: [],
     },
   },
@@ -81,7 +81,7 @@ const INGRESS: Selection = {
     3: {
       poll: 'none',
       name: text('A visitor asks for site.test/blog/today', '访客访问 site.test/blog/today'),
-      says: text('The controller follows the rule for /blog, and the blog answers.', '控制器按 /blog 这条规则转发，由博客应答。'),
+      says: text('The controller follows the rule for /blog, and the blog answers.', '控制器按 /blog 这条规则转发，由博客响应。'),
       subject: ['pods/default/blog'],
       scene: ONLY_NODES,
     },
@@ -101,8 +101,8 @@ const PROBES: Selection = {
   scene: APPLICATION,
   changes: {
     1: {
-      name: text('A new cluster: three copies, each named after its probe', '新集群：三个副本，各以自己的探针命名'),
-      says: text('Every three seconds, the kubelet fetches the page of its copy.', '每隔三秒，kubelet 就请求一次自己那个副本的页面。'),
+      name: text('A new cluster: three copies, each named after its probe', '新集群：三个副本，名字对应各自的探针'),
+      says: text('Every three seconds, the kubelet fetches the page of its copy.', '每隔三秒，kubelet 就向本节点的副本请求一次页面。'),
       scene: { without: ['services'] },
     },
     2: {

@@ -58,11 +58,11 @@
                 done
     comments:
       - en: The identity the pod uses with the API server.
-        zh-CN: Pod 请求 API 服务器时的身份。
+        zh-CN: Pod 访问 API 服务器用的身份。
       - en: What its service account is allowed to do.
-        zh-CN: 这个账号可以做的事，仅此而已。
+        zh-CN: 这个账号只能做这些事。
       - en: Its token is mounted as a file in every container.
-        zh-CN: 每个容器里都有一个文件保存它的令牌。
+        zh-CN: 每个容器里都有该账号的令牌文件。
 
 - id: fairness
   kind: file
@@ -135,9 +135,9 @@
                 image: nginx:1.27
     comments:
       - en: 3 of the API server's 600 seats.
-        zh-CN: API 服务器共 600 个并发名额，分到 3 个。
+        zh-CN: 从 API 服务器的 600 个并发名额中分到 3 个。
       - en: Any more are rejected with 429.
-        zh-CN: 再多的请求以 429 拒绝。
+        zh-CN: 超出的请求会收到 429。
       - en: Which requests use that level.
         zh-CN: 哪些请求归入这个优先级。
       - en: Created in batches of 1, 2, 4 and 8.
@@ -224,7 +224,7 @@
         sailors: 12
     comments:
       - en: 'A CEL rule. Set sailors: 1 below and apply: the API server rejects it with this message.'
-        zh-CN: '一条 CEL 规则。把下面改成 sailors: 1 再应用，API 服务器会用这句话拒绝。'
+        zh-CN: '一条 CEL 规则。把下面改成 sailors: 1 再应用，API 服务器会拒绝并返回这句话。'
       - en: What kubectl get prints, and what the inspector shows for a Crew.
         zh-CN: kubectl get 打印的列，检查器里也显示它们。
       - en: With this, kubectl scale crew/aurora --replicas=20 changes spec.sailors.

@@ -5,7 +5,7 @@
     zh-CN: 第一个 Deployment
   about:
     en: One object is applied; a ReplicaSet and three pods follow. Count the components that write to the API server.
-    zh-CN: 只应用一个对象，随后出现一个 ReplicaSet 和三个 Pod。数一数有哪些组件向 API 服务器写入过。
+    zh-CN: 只应用一个对象，随后出现一个 ReplicaSet 和三个 Pod。数一数有哪些组件向 API 服务器写过数据。
   topic: flow
   file: {include: web.yaml}
 
@@ -57,7 +57,7 @@
                     memory: 64Mi
     comments:
       - en: At most one pod above the desired four.
-        zh-CN: 最多比四个多一个 Pod。
+        zh-CN: 最多额外多出一个 Pod。
       - en: At most one of the four may be unavailable.
         zh-CN: 四个 Pod 中最多一个不可用。
       - en: Apply first, then change this to nginx:1.27 and apply again.

@@ -53,7 +53,7 @@
                   periodSeconds: 10
     comments:
       - en: Until this succeeds, the EndpointSlice of the Service lists the pod as not ready.
-        zh-CN: 在它成功之前，Service 的 EndpointSlice 会把这个 Pod 标为未就绪。
+        zh-CN: 探针成功之前，Service 的 EndpointSlice 会把这个 Pod 标为未就绪。
       - en: When this fails three times in a row, the kubelet restarts the container.
         zh-CN: 连续失败三次，kubelet 就会重启容器。
 
@@ -64,7 +64,7 @@
     zh-CN: 不存在的镜像
   about:
     en: The pod is scheduled, the pull fails, and the kubelet waits longer before each retry.
-    zh-CN: Pod 已被调度，但拉取失败；kubelet 每次重试前等待的时间越来越长。
+    zh-CN: Pod 已被调度，但镜像拉取失败；kubelet 重试的间隔越来越长。
   topic: crash-loop
   file:
     name: bad-image.yaml
@@ -80,7 +80,7 @@
             image: ngnix:1.27
     comments:
       - en: The name is misspelt, so no registry has it. Correct it to nginx:1.27 and apply again.
-        zh-CN: 名字拼错了，没有仓库提供它。改成 nginx:1.27 再应用一次。
+        zh-CN: 名字拼错了，仓库里没有它。改成 nginx:1.27 再应用一次。
   expect: {problem: true}
 
 - id: crashLoop

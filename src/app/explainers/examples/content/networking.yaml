@@ -5,7 +5,7 @@
     zh-CN: Service 与它的客户端
   about:
     en: The client sends a request every second, each to a random pod. Scale to 0 and back, then read the client’s log.
-    zh-CN: 客户端每秒请求一次，每次随机由一个 Pod 应答。把副本数缩到 0 再恢复，看看它的日志。
+    zh-CN: 客户端每秒请求一次，每次随机由一个 Pod 响应。把副本数缩到 0 再恢复，看看它的日志。
   topic: services
   file:
     name: service.yaml
@@ -66,7 +66,7 @@
     zh-CN: 三层应用
   about:
     en: A front end, an API and MySQL. The Apps view draws a map of who is set to call whom.
-    zh-CN: 前端、API 和 MySQL。“对象”视图会根据配置画出谁调用谁。
+    zh-CN: 前端、API 和 MySQL。“对象”视图会根据配置画出调用关系。
   topic: dns
   file:
     name: three-tiers.yaml
@@ -201,7 +201,7 @@
       - en: 'Misspell this host and apply again: the map in Apps shows the broken call.'
         zh-CN: 把这个主机名写错再应用，调用图上就会标出断开的调用。
       - en: The same key that MySQL reads for this user.
-        zh-CN: 与 MySQL 为这个用户读取的是同一个键。
+        zh-CN: MySQL 也用同一个键配置这个用户。
 
 - id: coreDns
   kind: file
@@ -323,7 +323,7 @@
       - en: Selects the controller that implements it.
         zh-CN: 由哪一类控制器来实现。
       - en: The longest matching path wins.
-        zh-CN: 符合的路径中，最长的优先。
+        zh-CN: 匹配的路径中，最长的优先。
   expect: {after: ingressController}
 
 - id: gatewayController

@@ -822,7 +822,7 @@
             image: nginx:1.27
     comments:
       - en: Same as kubectl taint nodes node-1 dedicated=batch:NoSchedule.
-        zh-CN: 相当于 kubectl 污点 nodes node-1 dedicated=batch:NoSchedule。
+        zh-CN: 相当于 `kubectl taint nodes node-1 dedicated=batch:NoSchedule`。
       - en: Tolerates the taint, so it can run on node-1.
         zh-CN: 能容忍这个污点，所以可以去 node-1。
       - en: 'Selects the same node without tolerating its taint: it stays Pending.'
@@ -836,7 +836,7 @@
     zh-CN: 所有节点都放不下的 Pod
   about:
     en: No node has enough resources. The pod stays Pending and the scheduler lists the reasons.
-    zh-CN: 没有节点有足够的空间。Pod 停在 Pending，调度器逐条统计原因。
+    zh-CN: 所有节点的资源都不够。Pod 停在 Pending，调度器逐条统计原因。
   topic: pending
   file:
     name: too-large.yaml
@@ -856,7 +856,7 @@
                 memory: 512Gi
     comments:
       - en: More than any node has. Use 500m and 256Mi, rename the pod, and it fits.
-        zh-CN: 超过了任何节点的容量。改成 500m 和 256Mi，并换个名字，就放得下了。
+        zh-CN: 哪个节点都没这么大。改成 500m 和 256Mi，并换个名字，就放得下了。
   expect: {problem: true}
 
 - id: devices
@@ -943,7 +943,7 @@
       - en: 'What a GPU driver would publish: node-1 has one.'
         zh-CN: 相当于 GPU 驱动发布的内容：node-1 上有一块。
       - en: The devices that workloads can request by this name.
-        zh-CN: 工作负载用这个名字指代哪些设备。
+        zh-CN: 工作负载写的这个名字指哪些设备。
       - en: Each pod gets its own claim from this template.
         zh-CN: 每个 Pod 都会得到由它生成的 ResourceClaim。
       - en: Both pods are created at once and compete for one GPU.

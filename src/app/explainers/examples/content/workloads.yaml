@@ -36,10 +36,10 @@
   kind: file
   title:
     en: Running to completion
-    zh-CN: 运行到完成的任务
+    zh-CN: 做完就结束的任务
   about:
     en: 'A Job runs until three pods have succeeded. A CronJob creates a Job every minute: keep playing to see the next one.'
-    zh-CN: Job 一直运行到三个 Pod 成功结束。CronJob 每分钟创建一个新的 Job：继续播放就能看到下一个。
+    zh-CN: Job 等三个 Pod 成功结束才算完成。CronJob 每分钟创建一个新的 Job：继续播放就能看到下一个。
   topic: jobs
   file:
     name: jobs.yaml
@@ -80,7 +80,7 @@
       - en: Three pods must succeed; two can run at once.
         zh-CN: 要有三个 Pod 成功结束，最多两个同时运行。
       - en: At the beginning of every minute.
-        zh-CN: 每分钟开始时。
+        zh-CN: 每到整分运行。
 
 - id: initAndSidecar
   kind: file
@@ -127,7 +127,7 @@
             emptyDir: {}
     comments:
       - en: Runs to completion before anything else starts.
-        zh-CN: 在其他容器启动之前运行到结束。
+        zh-CN: 它运行完，其他容器才启动。
       - en: 'An init container that is always restarted is a sidecar: it starts in order and keeps running.'
         zh-CN: 总是重启的 Init 容器就是边车容器：按顺序启动，然后一直运行。
 
@@ -211,4 +211,4 @@
       - en: 'The target: pods use half of this on average.'
         zh-CN: 目标是让 Pod 平均使用其中的一半。
       - en: Sends requests non-stop. Delete this pod and the others scale down after five minutes.
-        zh-CN: 不停地发请求。删除这个 Pod，五分钟后，多出的副本就会减少。
+        zh-CN: 不停地发请求。删除这个 Pod，五分钟后，副本数就会降下来。

@@ -48,7 +48,7 @@
     zh-CN: [集群初始化失败, 初始化控制平面时卡住或超时, kubelet 启动失败, 节点加入集群失败]
   answer:
     en: Fix each preflight error that it prints, and after a timeout read `journalctl -u kubelet`. The usual causes are swap, a stopped runtime, cgroup v1 (refused since 1.35), a cgroup driver other than the kubelet’s (only before containerd 2, which tells the kubelet its driver), images that cannot be pulled, and for a join, an expired token or a firewall that blocks port 6443. Before you try again, run `kubeadm reset` on that machine only, because it erases the machine’s certificates and any etcd data.
-    zh-CN: 先逐条解决它输出的预检错误；如果是超时，就查看 `journalctl -u kubelet`。常见原因有：没有关闭交换分区、容器运行时没有运行、机器使用 cgroup v1（从 1.35 起 kubelet 拒绝启动）、cgroup 驱动与 kubelet 不一致（仅限 containerd 2 之前，此后 kubelet 会从运行时获知驱动）、镜像拉取失败；加入节点时还可能是令牌过期，或防火墙挡住了 6443 端口。重试之前先执行 `kubeadm reset`，但只能在出错的那台机器上执行，因为它会清除本机的证书和 etcd 数据。
+    zh-CN: 先逐条解决它输出的预检错误；如果是超时，就查看 `journalctl -u kubelet`。常见原因有：没有关闭交换分区、容器运行时没有运行、机器使用 cgroup v1（从 1.35 起 kubelet 拒绝启动）、cgroup 驱动与 kubelet 不一致（仅限 containerd 2 以前，新版中 kubelet 会从运行时获知驱动）、镜像拉取失败；加入节点时还可能是令牌过期，或防火墙挡住了 6443 端口。重试之前先执行 `kubeadm reset`，但只能在出错的那台机器上执行，因为它会清除本机的证书和 etcd 数据。
   cluster: {nodes: [{name: cp-1}], options: {machine.bare: 'true'}}
   setup:
     commands:
@@ -74,7 +74,7 @@
     zh-CN: [不安装 Docker 行不行, k8s 弃用 Docker 了吗, 节点上 docker ps 看不到容器]
   answer:
     en: 'A node needs only a runtime that speaks CRI, usually containerd or CRI-O, and since Kubernetes 1.24, Docker Engine works only through the adapter cri-dockerd. Images built with Docker run on all of them. With containerd, use `crictl` on the node: `docker ps` does not show its containers, and images from `docker pull` are not in its store.'
-    zh-CN: 节点只需要一个支持 CRI 的容器运行时，通常是 containerd 或 CRI-O；从 Kubernetes 1.24 起，Docker Engine 必须通过适配器 cri-dockerd 才能使用。用 Docker 构建的镜像在它们上面都能运行。使用 containerd 时，在节点上请用 `crictl`：`docker ps` 看不到这些容器，`docker pull` 拉取的镜像 kubelet 也用不上。
+    zh-CN: 节点只需要一个支持 CRI 的容器运行时，通常是 containerd 或 CRI-O；从 Kubernetes 1.24 起，Docker Engine 必须通过适配器 cri-dockerd 才能使用。用 Docker 构建的镜像在这些运行时上都能用。使用 containerd 时，在节点上请用 `crictl`：`docker ps` 看不到这些容器，`docker pull` 拉取的镜像 kubelet 也用不上。
   cluster: {nodes: 1}
   setup:
     commands:
@@ -96,7 +96,7 @@
     zh-CN: [新节点如何加入集群, 重新生成 kubeadm join 的 token, 给集群再加一台机器]
   answer:
     en: The token of `kubeadm init` expires after 24 hours. Create a new one on a control-plane machine, which prints the whole command, and run that on the new node. A machine that has been in a cluster before needs `kubeadm reset` first, which erases what it has of that cluster.
-    zh-CN: '`kubeadm init` 生成的令牌 24 小时后过期。在控制平面机器上新建一个令牌，它会输出完整的命令，再到新节点上执行即可。曾经加入过集群的机器要先执行 `kubeadm reset`，这会清除它上面原集群的配置和数据。'
+    zh-CN: '`kubeadm init` 生成的令牌 24 小时后过期。在控制平面机器上新建令牌，把输出的完整命令拿到新节点上执行即可。曾经加入过集群的机器要先执行 `kubeadm reset`，这会清除原集群留下的配置和数据。'
   cluster: {nodes: [{name: cp-1}, {name: node-1}], options: {machine.bare: 'true'}}
   setup:
     commands:
@@ -146,7 +146,7 @@
     zh-CN: [让 master 节点参与调度, 去除污点, 单节点集群的 Pod 一直 Pending]
   answer:
     en: A control-plane machine is a node too, with a kubelet that runs the control plane’s own pods and the network plugin, but kubeadm taints it, so in a cluster of one machine your pods stay Pending. Find the taint with `kubectl describe node`, and remove it by naming it with a minus sign at the end. In production, leave it so that applications cannot starve the control plane, and give a pod that must run there a toleration with the same key and effect.
-    zh-CN: 控制平面的机器也是节点，同样装有 kubelet，用来运行控制平面组件和网络插件的 Pod；但 kubeadm 会给它加上污点，所以在只有一台机器的集群里，你的 Pod 会一直 Pending。用 `kubectl describe node` 查看污点，在它的名字后面加一个减号就能去掉。生产环境请保留污点，以免应用抢占控制平面的资源；必须在那里运行的 Pod，给它加上键和效果都相同的容忍度。
+    zh-CN: 控制平面的机器也是节点，同样装有 kubelet，用来运行控制平面组件和网络插件的 Pod；但 kubeadm 会给它加上污点，所以在只有一台机器的集群里，你的 Pod 会一直 Pending。用 `kubectl describe node` 查看污点，在污点名后面加一个减号就能去掉。生产环境请保留污点，以免应用挤占控制平面的资源；必须在那里运行的 Pod，给它加上键和效果都相同的容忍度。
   cluster: {nodes: 1}
   setup:
     commands:
@@ -172,7 +172,7 @@
     zh-CN: [ingress-nginx 退役后用什么, 用 Helm 安装 Traefik]
   answer:
     en: Kubernetes comes without one, and ingress-nginx, which most guides use, has had no fixes since March 2026. Install a maintained one, such as Traefik, and name its class in your Ingresses. Its own Service is of type LoadBalancer, so without a cloud you need MetalLB or its node ports.
-    zh-CN: Kubernetes 不自带 Ingress 控制器，而多数教程使用的 ingress-nginx 自 2026 年 3 月起已不再修复问题。请安装一个仍在维护的控制器，例如 Traefik，并在 Ingress 里写明它的 IngressClass。它自己的 Service 是 LoadBalancer 类型，不在云上时需要 MetalLB，或者使用它的节点端口。
+    zh-CN: Kubernetes 不自带 Ingress 控制器，而多数教程使用的 ingress-nginx 自 2026 年 3 月起已停止维护。请安装一个仍在维护的控制器，例如 Traefik，并在 Ingress 里写明它的 IngressClass。控制器的 Service 是 LoadBalancer 类型，不在云上时需要 MetalLB，或者使用它的节点端口。
   simulated: false
   commands:
     - helm install traefik traefik --repo https://traefik.github.io/charts -n traefik --create-namespace
@@ -189,7 +189,7 @@
     zh-CN: [设置默认的 StorageClass, 用 NFS 动态创建 PV, 集群没有存储类]
   answer:
     en: minikube and kind come with a default StorageClass, but a kubeadm cluster has none, so nothing creates volumes for claims. Install a provisioner, such as local-path-provisioner, whose data stays on one node’s disk, or the NFS CSI driver for a shared server. Then mark its class as the default, for claims that name none.
-    zh-CN: minikube 和 kind 自带默认的 StorageClass，kubeadm 搭建的集群却没有，所以没有组件为 PVC 创建卷。请安装一个制备器，例如 local-path-provisioner（数据只存在一个节点的磁盘上），或使用共享服务器的 NFS CSI 驱动。然后把它的 StorageClass 设为默认，供没有指定 StorageClass 的 PVC 使用。
+    zh-CN: minikube 和 kind 自带默认的 StorageClass，kubeadm 搭建的集群却没有，所以没有组件为 PVC 创建卷。请安装一个制备器，例如 local-path-provisioner（数据只存在一个节点的磁盘上），或 NFS CSI 驱动（用共享服务器）。然后把它的 StorageClass 设为默认，供没有指定 StorageClass 的 PVC 使用。
   simulated: false
   commands:
     - kubectl get storageclasses
@@ -224,7 +224,7 @@
     zh-CN: [Dashboard 的登录 token 怎么获取, 可视化管理界面, 有没有网页界面]
   answer:
     en: The Kubernetes Dashboard is no longer maintained, and the project points to Headlamp, which runs on your desktop or in the cluster. If either runs in the cluster, reach it through `kubectl port-forward`, and log in with the token of a ServiceAccount. You then have exactly that account’s rights.
-    zh-CN: Kubernetes Dashboard 已停止维护，官方建议改用 Headlamp，它可以装在桌面上，也可以装在集群里。装在集群里时，两者都可以通过 `kubectl port-forward` 访问，并用服务账号的令牌登录。登录后的权限就是这个服务账号的权限。
+    zh-CN: Kubernetes Dashboard 已停止维护，官方建议改用 Headlamp，它可以装在桌面上，也可以装在集群里。这两者装在集群里时都可以通过 `kubectl port-forward` 访问，并用服务账号的令牌登录。登录后的权限就是这个服务账号的权限。
   simulated: false
   commands:
     - helm install headlamp headlamp --repo https://kubernetes-sigs.github.io/headlamp/ -n kube-system
@@ -243,7 +243,7 @@
     zh-CN: [搭建监控和告警, 出故障时收到通知]
   answer:
     en: 'Kubernetes keeps no history of metrics, and sends no alerts. The Helm chart kube-prometheus-stack installs Prometheus, Alertmanager and Grafana, with dashboards for nodes and pods. To collect your application’s own metrics, add a ServiceMonitor with the label `release: monitoring`.'
-    zh-CN: 'Kubernetes 不保存指标的历史，也不发送告警。Helm Chart kube-prometheus-stack 会安装 Prometheus、Alertmanager 和 Grafana，并带有节点和 Pod 的仪表板。要采集应用自己的指标，再添加一个带 `release: monitoring` 标签的 ServiceMonitor。'
+    zh-CN: 'Kubernetes 不保存历史指标，也不发送告警。Helm Chart kube-prometheus-stack 会安装 Prometheus、Alertmanager 和 Grafana，并带有节点和 Pod 的仪表板。要采集应用自己的指标，再添加一个带 `release: monitoring` 标签的 ServiceMonitor。'
   simulated: false
   commands:
     - helm install monitoring kube-prometheus-stack --repo https://prometheus-community.github.io/helm-charts -n monitoring --create-namespace

@@ -7,7 +7,7 @@
     zh-CN: [使用宿主机网络, hostNetwork 模式下无法解析 Service 域名]
   answer:
     en: 'With `hostNetwork: true`, the pod has the node’s address and listens on the node’s ports, so only one such pod per node can use a port. Add `dnsPolicy: ClusterFirstWithHostNet`, or it cannot resolve the names of Services. Such a pod can reach whatever listens on the node, and NetworkPolicies usually do not apply to it, so keep this for system agents.'
-    zh-CN: '设置 `hostNetwork: true` 后，Pod 使用节点的地址，直接监听节点的端口，所以每个节点上一个端口只能给一个这样的 Pod 用。还要加上 `dnsPolicy: ClusterFirstWithHostNet`，否则它解析不了 Service 的名字。这样的 Pod 能访问节点上监听的所有端口，通常也不受 NetworkPolicy 约束，所以只适合系统组件。'
+    zh-CN: '设置 `hostNetwork: true` 后，Pod 使用节点的地址，直接监听节点的端口，所以同一节点上的这类 Pod 不能使用相同的端口。还要加上 `dnsPolicy: ClusterFirstWithHostNet`，否则它解析不了 Service 的名字。这样的 Pod 能访问节点上监听的所有端口，通常也不受 NetworkPolicy 约束，所以只适合系统组件。'
   files:
     pod.yaml: |
       apiVersion: v1
@@ -32,7 +32,7 @@
 - id: host-port
   question:
     en: How do I publish a pod on port 80 of its node?
-    zh-CN: 怎样把 Pod 发布到所在节点的 80 端口？
+    zh-CN: 怎样用所在节点的 80 端口暴露 Pod？
   wordings:
     en: [hostPort versus NodePort, Use a NodePort below 30000, Change the node port range]
     zh-CN: [hostPort 和 NodePort 的区别, 修改 NodePort 的端口范围, 映射到宿主机端口]
@@ -66,7 +66,7 @@
     zh-CN: [容器里访问本机的数据库, Pod 里的 localhost 连不上宿主机]
   answer:
     en: In a pod, `localhost` is the pod itself. Your computer is `host.minikube.internal` in minikube and `host.docker.internal` in Docker Desktop, and a pod’s node is at its `status.hostIP`. The program usually has to listen on `0.0.0.0`, which opens it to your whole network, so let the firewall admit only the cluster.
-    zh-CN: 在 Pod 里，`localhost` 指的是 Pod 自己。你的电脑在 minikube 里叫 `host.minikube.internal`，在 Docker Desktop 里叫 `host.docker.internal`；Pod 所在节点的地址是它的 `status.hostIP`。那个程序通常要监听 `0.0.0.0`，这会让整个局域网都能访问它，所以防火墙应只对集群放行。
+    zh-CN: 在 Pod 里，`localhost` 指的是 Pod 自己。你的电脑在 minikube 里叫 `host.minikube.internal`，在 Docker Desktop 里叫 `host.docker.internal`；Pod 所在节点的地址是它的 `status.hostIP`。宿主机程序通常要监听 `0.0.0.0`，这样整个局域网都能访问，所以防火墙应只对集群放行。
   simulated: false
   commands:
     - kubectl run test --image=busybox:1.36 --rm -it --restart=Never -- nc -zv host.minikube.internal 5432
@@ -112,7 +112,7 @@
     zh-CN: [保留源 IP, 日志里只有节点的 IP, 获取访客的真实地址]
   answer:
     en: 'A node normally replaces the source address of traffic to a NodePort or LoadBalancer with its own. `externalTrafficPolicy: Local` keeps it, but then only nodes that run one of the pods answer. Behind an ingress controller, read the `X-Forwarded-For` header.'
-    zh-CN: '对于发往 NodePort 或 LoadBalancer 的流量，节点通常会把源地址换成自己的地址。`externalTrafficPolicy: Local` 可以保留源地址，但这时只有运行着相应 Pod 的节点才会应答。如果流量经过 Ingress 控制器，请读取 `X-Forwarded-For` 请求头。'
+    zh-CN: '对于发往 NodePort 或 LoadBalancer 的流量，节点通常会把源地址换成自己的地址。`externalTrafficPolicy: Local` 可以保留源地址，但这时只有运行着相应 Pod 的节点才会响应。如果流量经过 Ingress 控制器，请读取 `X-Forwarded-For` 请求头。'
   cluster: {nodes: 1}
   setup:
     commands:

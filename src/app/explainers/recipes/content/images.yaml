@@ -120,7 +120,7 @@
     zh-CN: [国内拉取不到镜像, containerd 配置镜像源, kubeadm 拉取镜像超时]
   answer:
     en: This is a setting of the runtime on every node, and containerd ignores Docker’s `daemon.json`. Set its registry `config_path` to `/etc/containerd/certs.d`, and write a `hosts.toml` in a folder named after each registry, with a `ca` file or an unencrypted `http://` host if needed; use only a mirror that you trust. A mirror of Docker Hub does not cover the control plane’s images on `registry.k8s.io`, for which `kubeadm init` has `--image-repository`.
-    zh-CN: 这是每个节点上容器运行时的设置，containerd 不读取 Docker 的 `daemon.json`。把它的仓库配置 `config_path` 设为 `/etc/containerd/certs.d`，再在以仓库命名的目录里写一个 `hosts.toml`，需要时指定 `ca` 文件或使用不加密的 `http://` 地址；只用你信任的镜像源。Docker Hub 的镜像加速对 `registry.k8s.io` 上的控制平面镜像无效，它们可以用 `kubeadm init` 的 `--image-repository` 换源。
+    zh-CN: 这是每个节点上容器运行时的设置，containerd 不读取 Docker 的 `daemon.json`。把仓库配置项 `config_path` 设为 `/etc/containerd/certs.d`，再在以仓库命名的目录里写一个 `hosts.toml`，需要时指定 `ca` 文件或使用不加密的 `http://` 地址；只用你信任的镜像源。Docker Hub 的镜像加速对 `registry.k8s.io` 上的控制平面镜像无效，后者可以用 `kubeadm init` 的 `--image-repository` 换源。
   simulated: false
   files:
     /etc/containerd/certs.d/docker.io/hosts.toml: |

@@ -28,7 +28,7 @@
     zh-CN: [查看容器重启前的日志, CrashLoopBackOff 怎么排查, 查看容器的退出码, 程序为什么总是重启]
   answer:
     en: '`kubectl logs --previous` prints the output of the run before the last restart; while the container is still down, leave that flag out. `kubectl describe` gives that run’s exit code and reason under Last State, such as `OOMKilled` for a container that exceeded its memory limit. Exit code 0 means that the program simply ended, and the container needs one that keeps running.'
-    zh-CN: '`kubectl logs --previous` 显示最近一次重启之前那次运行的输出；容器还没有重新启动时，不加这个参数即可。`kubectl describe` 的 Last State 给出那次运行的退出码和原因，例如 `OOMKilled` 表示内存超过了限制值。退出码为 0 说明程序只是正常结束了，容器需要一个持续运行的进程。'
+    zh-CN: '`kubectl logs --previous` 显示容器上一次运行的输出；容器还没有重新启动时，不加这个参数即可。`kubectl describe` 的 Last State 给出那次运行的退出码和原因，例如 `OOMKilled` 表示内存超过了限制值。退出码为 0 说明程序只是正常结束了，容器需要一个持续运行的进程。'
   setup:
     commands:
       - kubectl run app --image=busybox:1.36 -- sh -c 'sleep 120; echo "Lost the database"; exit 1'
@@ -50,7 +50,7 @@
     zh-CN: [如何进入 Pod 内部, 登录到容器里, exec 提示找不到 bash, 查看容器里有哪些文件和目录, 在容器里打开终端]
   answer:
     en: Use `kubectl exec`, with the command after `--`; a pod needs no SSH server. Add `-it` for an interactive shell, and ask for `sh`, because only programs in the image can run, and many images have no `bash`.
-    zh-CN: 用 `kubectl exec`，命令写在 `--` 之后，Pod 里不需要 SSH 服务。加 `-it` 得到交互式 Shell；能执行的只有镜像里的程序，而很多镜像没有 `bash`，所以用 `sh` 更稳妥。
+    zh-CN: 用 `kubectl exec`，命令写在 `--` 之后，Pod 里不需要 SSH 服务。加 `-it` 进入交互式 Shell；能执行的只有镜像里的程序，而很多镜像没有 `bash`，所以用 `sh` 更稳妥。
   setup:
     commands:
       - kubectl run web --image=nginx:1.27
@@ -71,7 +71,7 @@
     zh-CN: [无法进入容器, 查看 Pod 日志时出错, 连接 kubelet 的 10250 端口超时, logs 或 exec 返回 Forbidden 或 Unauthorized]
   answer:
     en: Both need a container that has started, and go through the API server to the node’s kubelet, so after a timeout or a refused connection, check that kubelet, the node’s address and port 10250. Forbidden for `pods/log` or `pods/exec` means that you lack the right. Forbidden for `nodes/proxy`, or Unauthorized while other commands work, means that the kubelet refuses the API server, whose `--kubelet-client-certificate` must be trusted there and have the ClusterRole `system:kubelet-api-admin`.
-    zh-CN: 这两条命令都要求容器已经启动，并且要经 API 服务器转到节点上的 kubelet，所以遇到超时或连接被拒绝，请检查那个 kubelet、节点地址和 10250 端口。针对 `pods/log` 或 `pods/exec` 的 Forbidden 表示你没有权限。针对 `nodes/proxy` 的 Forbidden，或者其他命令正常时的 Unauthorized，表示 kubelet 拒绝了 API 服务器：它的 `--kubelet-client-certificate` 必须受 kubelet 信任，并绑定 ClusterRole `system:kubelet-api-admin`。
+    zh-CN: 这两条命令都要求容器已经启动，并且要经 API 服务器转到节点上的 kubelet，所以遇到超时或连接被拒绝，请检查该 kubelet、节点地址和 10250 端口。针对 `pods/log` 或 `pods/exec` 的 Forbidden 表示你没有权限。针对 `nodes/proxy` 的 Forbidden，或者其他命令正常时的 Unauthorized，表示 kubelet 拒绝了 API 服务器：后者的 `--kubelet-client-certificate` 必须受 kubelet 信任，并绑定 ClusterRole `system:kubelet-api-admin`。
   cluster: {nodes: 1}
   setup:
     commands:
@@ -240,7 +240,7 @@
     zh-CN: [强制删除 Pod, 命名空间删不掉, PVC 无法删除]
   answer:
     en: 'Usually a finalizer holds the object, or one inside the namespace: a PVC, for example, waits until no pod uses it. Remove a finalizer only if its controller is gone for good, because its clean-up is then skipped. A pod on a dead node goes with `kubectl delete pod NAME --force`, which does not check that its containers have stopped.'
-    zh-CN: 通常是对象本身或命名空间里的某个对象带有 Finalizer，例如 PVC 要等到没有 Pod 使用它才会消失。只有确认对应的控制器不会再回来，才去掉 Finalizer，因为它的清理工作会被跳过。失联节点上的 Pod 可以用 `kubectl delete pod NAME --force` 删除，但这不会确认容器已经停止。
+    zh-CN: 通常是对象本身或命名空间里的某个对象带有 Finalizer，例如 PVC 要等到没有 Pod 使用它才会消失。去掉 Finalizer 会跳过清理工作，所以要先确认对应的控制器不会再恢复运行。失联节点上的 Pod 可以用 `kubectl delete pod NAME --force` 删除，但这不会确认容器已经停止。
   setup:
     commands:
       - kubectl run web --image=nginx:1.27
@@ -353,7 +353,7 @@
     zh-CN: [kubectl 管理多个集群, 切换上下文, 不想每次都加 -n, kubectl 连错了集群]
   answer:
     en: A context in your kubeconfig names a cluster, a user and a default namespace. `set-context --current` changes that namespace, and `kubectl config use-context NAME` switches to another context. kubectl reads `~/.kube/config`, or merges the files that `KUBECONFIG` lists.
-    zh-CN: kubeconfig 里的一个上下文指定了集群、用户和默认命名空间。`set-context --current` 修改默认命名空间，`kubectl config use-context NAME` 切换到另一个上下文。kubectl 读取 `~/.kube/config`，设置了 `KUBECONFIG` 时则合并其中列出的文件。
+    zh-CN: kubeconfig 里的每个上下文都指定了集群、用户和默认命名空间。`set-context --current` 修改默认命名空间，`kubectl config use-context NAME` 切换到另一个上下文。kubectl 读取 `~/.kube/config`，设置了 `KUBECONFIG` 时则合并其中列出的文件。
   setup:
     commands:
       - kubectl create namespace shop
@@ -434,7 +434,7 @@
     zh-CN: [导出资源的 yaml 文件, 不想手写 YAML, 查看字段的含义, 查看已有对象的完整配置]
   answer:
     en: '`-o yaml` prints an object as it is stored; remove `status`, `uid` and `resourceVersion` before you reuse it. With `--dry-run=client`, `kubectl create` writes a new manifest and creates nothing, and `kubectl explain` describes each field.'
-    zh-CN: '`-o yaml` 输出对象在集群里保存的样子，再次使用前请去掉 `status`、`uid` 和 `resourceVersion`。加上 `--dry-run=client`，`kubectl create` 只生成清单而不创建对象；字段的含义可以用 `kubectl explain` 查询。'
+    zh-CN: '`-o yaml` 输出集群里保存的完整对象，再次使用前请去掉 `status`、`uid` 和 `resourceVersion`。加上 `--dry-run=client`，`kubectl create` 只生成清单而不创建对象；字段的含义可以用 `kubectl explain` 查询。'
   setup:
     commands:
       - kubectl create deployment web --image=nginx:1.27 --replicas=2
@@ -594,7 +594,7 @@
     zh-CN: [容器启动后立即退出, busybox 或 Ubuntu 的 Pod 反复重启, 启动一个临时的测试 Pod, 容器一启动就结束]
   answer:
     en: A container ends when its main process ends, and the shell of a base image such as busybox or Ubuntu ends at once because it has no input. Give it a command that never ends, such as `sleep infinity`. A server must run in the foreground for the same reason.
-    zh-CN: 主进程一结束，容器就结束；busybox、Ubuntu 等基础镜像的 Shell 没有输入，所以会立即退出。给它一个不会结束的命令即可，例如 `sleep infinity`。同样的道理，服务程序必须在前台运行。
+    zh-CN: 主进程一结束，容器就结束；busybox、Ubuntu 等基础镜像的 Shell 没有输入，所以会立即退出。让它执行不会退出的命令即可，例如 `sleep infinity`。同样的道理，服务程序必须在前台运行。
   commands:
     - kubectl run tools --image=ubuntu:24.04 --command -- sleep infinity
     - run: kubectl get pod tools
@@ -611,7 +611,7 @@
     zh-CN: [控制服务的启动顺序, 等数据库启动后再启动应用, 一个应用要先于另一个启动]
   answer:
     en: Kubernetes starts pods in no particular order, and has nothing like `depends_on`. An init container can wait for the other Service, because the application starts only after it has succeeded. The application should still retry, since the Service can also fail later.
-    zh-CN: Kubernetes 不保证 Pod 的启动顺序，也没有 `depends_on` 这样的设置。可以用 Init 容器等待对方的 Service，它成功结束后应用才会启动。应用本身仍应重试，因为依赖的服务以后也可能出故障。
+    zh-CN: Kubernetes 不保证 Pod 的启动顺序，也没有 `depends_on` 这样的设置。可以用 Init 容器等待对方的 Service，该容器成功结束后应用才启动。应用本身仍应重试，因为依赖的服务以后也可能出故障。
   files:
     pod.yaml: |
       apiVersion: v1
@@ -728,7 +728,7 @@
     zh-CN: [PVC 一直处于 Pending, PV 绑定失败, 手动创建 PV 和 PVC]
   answer:
     en: Read the Pending claim’s events, which say whether it only waits for its first pod, or for a provisioner that must be running. It binds to an existing PV only if that is Available, is large enough, and has its access modes and the same `storageClassName`. A claim that names no class gets the default one, so write `""` for a PV without a class.
-    zh-CN: 先看这个 Pending 的 PVC 的事件：它可能只是在等第一个使用它的 Pod，也可能在等一个没有运行的制备器。要绑定现有的 PV，该 PV 必须处于 Available，容量足够，支持所需的访问模式，并且 `storageClassName` 相同。PVC 不写这个字段就会使用默认的 StorageClass，所以 PV 没有 StorageClass 时要写成 `""`。
+    zh-CN: 先看这个 PVC 的事件：它可能只是在等第一个使用它的 Pod，也可能在等一个没有运行的制备器。要绑定现有的 PV，该 PV 必须处于 Available，容量足够，支持所需的访问模式，并且 `storageClassName` 相同。PVC 不写这个字段就会使用默认的 StorageClass，所以 PV 没有 StorageClass 时要写成 `""`。
   files:
     storage.yaml: |
       apiVersion: v1

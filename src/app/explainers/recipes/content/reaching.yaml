@@ -50,7 +50,7 @@
     zh-CN: [自建集群没有外部 IP, 裸机如何使用 LoadBalancer]
   answer:
     en: Kubernetes has no load balancer of its own, so the address stays pending until something provides one. In a cloud that is the provider’s controller; elsewhere, install MetalLB or run `minikube tunnel`. Meanwhile the Service already answers on its node port.
-    zh-CN: Kubernetes 自己不带负载均衡器，没有组件来提供时，地址就一直是 pending。在云上由云厂商的控制器提供；其他环境可以安装 MetalLB，或者运行 `minikube tunnel`。在此之前，这个 Service 已经可以通过节点端口访问。
+    zh-CN: Kubernetes 自己不带负载均衡器，没有组件分配地址，就会一直显示 pending。在云上由云厂商的控制器分配；其他环境可以安装 MetalLB，或者运行 `minikube tunnel`。在此之前，这个 Service 已经可以通过节点端口访问。
   cluster: {nodes: 2, addons: [kube-proxy, coredns]}
   setup:
     commands:
@@ -73,7 +73,7 @@
     zh-CN: [Service 没有 Endpoints, 连接被拒绝, ClusterIP ping 不通, 页面没有响应]
   answer:
     en: 'Look at its endpoints: if there are none, the selector matches no ready pod. If there are some, check that `targetPort` is the port on which the program listens (`containerPort` only documents it, and opens nothing), and that it listens on `0.0.0.0` and not on `127.0.0.1`. Test with `curl`, because a cluster IP usually does not answer `ping`.'
-    zh-CN: 先看它的端点：一个都没有，说明选择算符没有匹配到就绪的 Pod。有端点时，检查 `targetPort` 是不是程序监听的端口（`containerPort` 只起说明作用，不会开放端口），以及程序监听的是 `0.0.0.0` 而不是 `127.0.0.1`。请用 `curl` 测试，因为集群 IP 通常不响应 `ping`。
+    zh-CN: 先看它的端点：一个都没有，说明选择算符没有匹配到就绪的 Pod。有端点时，检查 `targetPort` 是不是程序监听的端口（`containerPort` 只起说明作用，不会开放端口），并确认程序监听的是 `0.0.0.0` 而非 `127.0.0.1`。请用 `curl` 测试，因为集群 IP 通常不响应 `ping`。
   setup:
     commands:
       - kubectl create deployment web --image=nginx:1.27 --replicas=2
@@ -98,7 +98,7 @@
     zh-CN: [跨节点 ping 不通 Pod, NodePort 只有 Pod 所在的节点能访问, Flannel 或 Calico 跨主机网络不通]
   answer:
     en: 'Check that the network plugin’s pod runs on every node, and that firewalls and security groups pass its traffic: UDP 8472 for Flannel, and for Calico TCP 179 and IP-in-IP, or UDP 4789. The pods’ address range must not overlap the machines’ own network. The same faults make a NodePort answer only on the pod’s node, which `externalTrafficPolicy: Local` does on purpose.'
-    zh-CN: '确认每个节点上网络插件的 Pod 都在运行，并且防火墙和安全组放行了它的流量：Flannel 用 UDP 8472，Calico 用 TCP 179 和 IP-in-IP，或者 UDP 4789。Pod 的网段也不能与机器所在的网段重叠。这些故障同样会让 NodePort 只在 Pod 所在的节点上应答，而 `externalTrafficPolicy: Local` 则是有意如此。'
+    zh-CN: '确认每个节点上网络插件的 Pod 都在运行，并且防火墙和安全组放行了它的流量：Flannel 用 UDP 8472，Calico 用 TCP 179 和 IP-in-IP，或者 UDP 4789。Pod 的网段也不能与机器所在的网段重叠。这些故障同样会让 NodePort 只在 Pod 所在的节点上响应，而 `externalTrafficPolicy: Local` 本就这样设计。'
   setup:
     commands:
       - kubectl run web --image=nginx:1.27 --overrides='{"spec":{"nodeName":"node-1"}}'
@@ -120,7 +120,7 @@
     zh-CN: [前端如何访问后端服务, 跨命名空间访问, 测试集群内的 DNS 解析, 两个应用怎么互相调用]
   answer:
     en: 'Give the called pods a Service, and use its name and port as the address: `web` in the same namespace, and `web.shop` from another. Only pods can resolve these names, so code that runs in a visitor’s browser needs an Ingress or another public address.'
-    zh-CN: 给被调用的 Pod 建一个 Service，用它的名字和端口作地址：同一命名空间里写 `web`，其他命名空间里写 `web.shop`。这些名字只有 Pod 能解析，在访客浏览器里运行的代码要通过 Ingress 或其他公开地址访问。
+    zh-CN: 给被调用的 Pod 建一个 Service，用它的名字和端口作地址：同一命名空间里写 `web`，其他命名空间里写 `web.shop`。这些名字只有 Pod 能解析，访客浏览器里的代码要通过 Ingress 或其他公开地址访问。
   setup:
     commands:
       - kubectl create namespace shop
@@ -185,7 +185,7 @@
     zh-CN: [kubectl 连不上集群, 在工作节点或本机上使用 kubectl, 6443 端口拒绝连接, 远程连接 API 服务器]
   answer:
     en: kubectl is only a client, to be installed wherever you work, and tries `localhost:8080` when it finds no kubeconfig, as on a worker node or under `sudo`. Copy the cluster’s kubeconfig to your account’s `~/.kube/config`; with kubeadm, that is `admin.conf` on a control-plane machine, which gives full rights, so keep it private. If port 6443 is refused instead, the address is wrong or the API server is down; from outside, the firewall must open that port, and the server’s certificate must list the address that you use.
-    zh-CN: kubectl 只是客户端，要装在你操作的机器上；它找不到 kubeconfig 时就会去连 `localhost:8080`，在工作节点上或使用 `sudo` 时很常见。把集群的 kubeconfig 复制到当前账户的 `~/.kube/config` 即可；kubeadm 集群用的是控制平面机器上的 `admin.conf`，它拥有全部权限，不要外传。如果被拒绝的是 6443 端口，说明地址有误或 API 服务器没有运行；从外部访问时，防火墙要放行这个端口，API 服务器的证书里也要包含你使用的地址。
+    zh-CN: kubectl 只是客户端，要装在你操作的机器上；它找不到 kubeconfig 时就会去连 `localhost:8080`，在工作节点上或使用 `sudo` 时很常见。把集群的 kubeconfig 复制到当前账户的 `~/.kube/config` 即可；kubeadm 集群用的是控制平面机器上的 `admin.conf`，该文件有全部权限，不要外传。如果被拒绝的是 6443 端口，说明地址有误或 API 服务器没有运行；从外部访问时，防火墙要放行这个端口，API 服务器的证书里也要包含你使用的地址。
   simulated: false
   commands:
     - mkdir -p ~/.kube

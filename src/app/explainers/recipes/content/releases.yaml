@@ -7,7 +7,7 @@
     zh-CN: [滚动更新时出现 502, 零停机发布, 优雅停机和无损上下线, 更新时用户不受影响]
   answer:
     en: 'A readiness probe keeps traffic from a new pod until it can answer, and `maxUnavailable: 0` keeps an old pod until then. A stopping pod still gets requests for a moment, so let a `preStop` hook wait a few seconds. On SIGTERM, the program should finish its open requests within the grace period, by default 30 seconds including the hook.'
-    zh-CN: '就绪探针让新 Pod 能够应答之后才接收流量，`maxUnavailable: 0` 让旧 Pod 一直保留到那时。正在终止的 Pod 短时间内还会收到请求，所以用 `preStop` 回调等待几秒。程序收到 SIGTERM 后，应在宽限期（默认 30 秒，包含回调的时间）内处理完已有的请求。'
+    zh-CN: '就绪探针确保新 Pod 能响应后才接收流量，`maxUnavailable: 0` 让旧 Pod 一直保留到那时。正在终止的 Pod 短时间内还会收到请求，所以用 `preStop` 回调等待几秒。程序收到 SIGTERM 后，应在宽限期（默认 30 秒，包含回调的时间）内处理完已有的请求。'
   files:
     web.yaml: |
       apiVersion: apps/v1
@@ -53,7 +53,7 @@
     zh-CN: [滚动更新卡住, Pod 数量比副本数多, 新旧版本的 Pod 同时存在, 更新一直完成不了]
   answer:
     en: Beyond what `maxUnavailable` allows, a rolling update removes old pods only as new ones become ready, so while it is stuck there are usually more pods than replicas. Describe a new pod to see what stops it, often its image, its readiness probe or a lack of room, and fix that or roll back. Old ReplicaSets without pods are normal, and are kept for rollbacks.
-    zh-CN: 除了 `maxUnavailable` 允许的数量，滚动更新要等新 Pod 就绪才继续删除旧 Pod，所以卡住时 Pod 的数量通常多于副本数。用 `kubectl describe` 查看新 Pod 卡在哪里，常见的是镜像、就绪探针或资源不足，然后修复或回滚。没有 Pod 的旧 ReplicaSet 是正常的，留着供回滚使用。
+    zh-CN: 滚动更新用完 `maxUnavailable` 的名额后，要等新 Pod 就绪才继续删旧 Pod，所以卡住时 Pod 的数量通常多于副本数。用 `kubectl describe` 查看新 Pod 卡在哪里，多是镜像、就绪探针有问题或资源不足，然后修复或回滚。没有 Pod 的旧 ReplicaSet 是正常的，留着供回滚使用。
   setup:
     commands:
       - kubectl create deployment web --image=nginx:1.27
@@ -99,7 +99,7 @@
     zh-CN: [灰度发布怎么做, 金丝雀发布, 按比例分配流量, 先让一小部分用户试用新版本]
   answer:
     en: Run the new version as a second Deployment whose pods the same Service selects. Connections are then shared roughly by the number of pods, here three to one. For exact percentages or routing by header, use an HTTPRoute of the Gateway API.
-    zh-CN: 把新版本作为第二个 Deployment 运行，让同一个 Service 也选中它的 Pod。连接大致按 Pod 的数量分配，这里是三比一。需要精确的比例或按请求头分流时，请使用 Gateway API 的 HTTPRoute。
+    zh-CN: 再建一个 Deployment 运行新版本，让同一个 Service 也选中它的 Pod。连接大致按 Pod 的数量分配，这里是三比一。需要精确的比例或按请求头分流时，请使用 Gateway API 的 HTTPRoute。
   setup:
     commands:
       - kubectl create deployment stable --image=gcr.io/google-samples/hello-app:1.0 --replicas=3

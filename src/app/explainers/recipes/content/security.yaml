@@ -7,7 +7,7 @@
     zh-CN: [指定容器的运行用户, 挂载目录没有写权限]
   answer:
     en: Set `runAsUser` in the `securityContext`; `runAsNonRoot` alone only refuses to start an image that would run as root. If that user gets “Permission denied” on a volume, `fsGroup` makes most kinds of volume writable for it, though not `hostPath`.
-    zh-CN: 在 `securityContext` 里设置 `runAsUser`；单写 `runAsNonRoot` 不会切换用户，只会拒绝启动以 root 运行的镜像。这个用户写卷时遇到“Permission denied”，可以设置 `fsGroup`，它对多数类型的卷有效，但对 `hostPath` 无效。
+    zh-CN: 在 `securityContext` 里设置 `runAsUser`；单写 `runAsNonRoot` 不会切换用户，只会拒绝启动以 root 运行的镜像。如果写入卷时遇到“Permission denied”，可以设置 `fsGroup`，它对多数类型的卷有效，但对 `hostPath` 无效。
   files:
     pod.yaml: |
       apiVersion: v1
@@ -87,7 +87,7 @@
     zh-CN: [获取 ServiceAccount 的 token, 服务账号没有权限, 创建服务账号后没有生成 Secret]
   answer:
     en: Create a ServiceAccount and bind a Role to it, because the `default` one may do almost nothing. A pod that names it in `serviceAccountName` gets a token as a file. For a program outside, `kubectl create token` issues one that expires; no Secret is created automatically.
-    zh-CN: 创建一个服务账号并给它绑定 Role，因为 `default` 服务账号几乎没有任何权限。在 `serviceAccountName` 里引用它的 Pod 会以文件的形式得到令牌。集群外的程序可以用 `kubectl create token` 申请有时限的令牌；系统不会自动生成 Secret。
+    zh-CN: 创建一个服务账号并给它绑定 Role，因为 `default` 服务账号几乎没有任何权限。Pod 用 `serviceAccountName` 指定该账号，就能从文件里读到令牌。集群外的程序可以用 `kubectl create token` 申请有时限的令牌；系统不会自动生成 Secret。
   commands:
     - kubectl create serviceaccount robot
     - kubectl create role pod-reader --verb=get,list --resource=pods

@@ -7,7 +7,7 @@
     zh-CN: [Ingress 配置 SSL 证书, 创建 TLS 类型的 Secret, 使用自签名证书, 让应用支持 HTTPS]
   answer:
     en: Store the certificate and its key in a TLS Secret in the Ingress’s namespace, and name it in the Ingress’s `tls` section. The controller then decrypts the traffic, and your pods still speak HTTP. If the Secret is missing or the host does not match, most controllers show a default certificate, and browsers warn about that as about the self-signed one below.
-    zh-CN: 把证书和私钥存进 Ingress 所在命名空间的 TLS Secret，再在 Ingress 的 `tls` 部分引用它。之后由控制器负责解密，你的 Pod 仍然使用 HTTP。Secret 不存在或域名不匹配时，多数控制器会改用默认证书；它和下面生成的自签名证书一样，都会引起浏览器警告。
+    zh-CN: 把证书和私钥存进 Ingress 所在命名空间的 TLS Secret，再在 Ingress 的 `tls` 部分引用它。之后由控制器负责解密，你的 Pod 仍然使用 HTTP。Secret 不存在或域名不匹配时，多数控制器会改用默认证书；该证书和下面生成的自签名证书，都会引起浏览器警告。
   simulated: false
   commands:
     - openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=shop.example.com -addext subjectAltName=DNS:shop.example.com
@@ -25,7 +25,7 @@
     zh-CN: [cert-manager 怎么用, 免费的 HTTPS 证书]
   answer:
     en: 'Install cert-manager, create a ClusterIssuer for Let’s Encrypt, and name it in an annotation of an Ingress that has a `tls` section. cert-manager fills that Secret and renews it in time. If the Certificate stays not ready, read its Challenge: the HTTP check needs the name to reach your controller on port 80 from the internet.'
-    zh-CN: 安装 cert-manager，为 Let’s Encrypt 创建一个 ClusterIssuer，再在带有 `tls` 部分的 Ingress 上用注解引用它。cert-manager 会把证书写入那个 Secret，并按时续期。Certificate 一直未就绪时请查看它的 Challenge：HTTP 验证要求从公网通过该域名的 80 端口能访问到你的控制器。
+    zh-CN: 安装 cert-manager，为 Let’s Encrypt 创建一个 ClusterIssuer，再在带有 `tls` 部分的 Ingress 上用注解引用它。cert-manager 会把证书写入那个 Secret，并按时续期。Certificate 一直未就绪时请查看它的 Challenge：HTTP 验证要求能从公网通过该域名的 80 端口访问你的控制器。
   simulated: false
   commands:
     - kubectl annotate ingress shop cert-manager.io/cluster-issuer=letsencrypt

@@ -46,7 +46,7 @@
     zh-CN: [apiVersion 应该写什么, 升级后 API 版本被移除]
   answer:
     en: 'The cluster does not serve that `apiVersion`: old beta versions such as `extensions/v1beta1` have been removed. Look up the current one, and check the fields, which may have changed too. If the kind is not listed at all, its CustomResourceDefinition must be installed first.'
-    zh-CN: 集群不提供这个 `apiVersion`：`extensions/v1beta1` 等旧的 Beta 版本已被移除。请查出现在的版本，并核对字段，它们可能也变了。如果列表里根本没有这个类型，就要先安装它的 CRD。
+    zh-CN: 集群不提供这个 `apiVersion`：`extensions/v1beta1` 等旧的 Beta 版本已被移除。请查明当前的版本，并核对字段，它们可能也变了。如果列表里根本没有这个类型，就要先安装它的 CRD。
   commands:
     - run: kubectl api-resources | grep -wE 'Deployment|Ingress|CronJob'
       prints: apps/v1[^]*networking.k8s.io/v1

@@ -112,7 +112,7 @@ export const hoverZhCN: FieldTexts = {
   'Volume.hostPath': '节点自身的文件或目录。',
   'Probe.initialDelaySeconds': '第一次探测之前等待多久。',
   'Probe.periodSeconds': '多久探测一次。不写则每 10 秒。',
-  'Probe.timeoutSeconds': '多久没有应答算超时。不写则为 1 秒。',
+  'Probe.timeoutSeconds': '多久没有响应算超时。不写则为 1 秒。',
   'Probe.failureThreshold': '连续失败几次才判定为失败。不写则为 3。',
   'Probe.httpGet': '一次 HTTP 请求，200 到 399 为成功。',
   'Probe.exec': '在容器中执行命令，退出码 0 为成功。',
