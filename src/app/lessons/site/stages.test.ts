@@ -10,14 +10,14 @@ const RECORDED: Readonly<Record<StageName, string>> = {
   pod: '14caca0f2834',
   deployment: '09289d42780c',
   service: '710106ad0eab',
-  page: '00a744cbadad',
-  image: '9197eb9a320b',
-  labels: '5cf75a27bb2a',
-  requests: 'c52e7c4a69f0',
-  settings: 'e4378d3f703e',
-  address: 'c21e41fec79b',
-  release: '83522fb98c0d',
-  uploads: '786cc7b42e9e',
+  page: '58c14b60540e',
+  image: 'b82151f1e8ff',
+  labels: 'dff04802e534',
+  requests: '860f7c14f956',
+  settings: '08c3f2a51914',
+  address: '9f499f184e7c',
+  release: 'eced68a3a6fa',
+  uploads: '76107163961a',
 };
 
 const COUNTS = [1, 2, 3, 4, 5, 20, 21];
