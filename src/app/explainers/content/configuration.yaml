@@ -79,7 +79,7 @@ stops:
   - name: { en: As a variable, zh-CN: 作为环境变量 }
     text:
       en: A **ConfigMap** or **Secret** is a list of named settings, kept outside the image. We fill the site’s environment variable `PRICE` from [this one](configmaps/default/site).
-      zh-CN: '**ConfigMap** 和 **Secret** 都是一张“名字加值”的配置表，存放在镜像之外。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。'
+      zh-CN: '**ConfigMap** 和 **Secret** 都是一张由名字和值组成的配置表，存放在镜像之外。我们让网站从[这个 ConfigMap](configmaps/default/site) 里取环境变量 `PRICE` 的值。'
     keywords: [env, configMapKeyRef, 环境变量]
     do:
       - apply: site.yaml
@@ -108,7 +108,7 @@ stops:
       zh-CN: 很多程序读的是配置文件。所以我们再把 [ConfigMap](configmaps/default/site) 挂载成一个目录，并用 **subPath** 挂载成单个文件。
     aside:
       en: A volume hides whatever its folder held before. That is why a single file for `/etc` needs subPath.
-      zh-CN: 挂载卷会遮住目录里原有的内容，所以只想往 `/etc` 里加一个文件时，要用 subPath。
+      zh-CN: 挂载的卷会遮住目录里原有的内容，所以只想往 `/etc` 里加一个文件时，要用 subPath。
     keywords: [subPath, volumeMounts, 挂载配置文件]
     do:
       - apply: site.yaml
@@ -143,7 +143,7 @@ stops:
       zh-CN: 涨价了。我们把[配置的值](#key-PRICE)改成 20，再等一分钟。
     keywords: [hot reload, 热更新, 热加载]
     poll:
-      question: { en: We change the ConfigMap. Which copies follow?, zh-CN: 修改 ConfigMap 后，哪几份会跟着变？ }
+      question: { en: We change the ConfigMap. Which copies follow?, zh-CN: 修改 ConfigMap 后，哪几处的值会跟着变？ }
       options:
         - { en: Only the one in /config, zh-CN: 只有 /config 里的 }
         - { en: 'Both files, not the variable', zh-CN: 两个文件都变，环境变量不变 }
@@ -168,8 +168,8 @@ stops:
 
   - name: { en: Getting the new value, zh-CN: 怎样让新值生效 }
     text:
-      en: '[The variable](#copy-PRICE) needs a new container. Replacing a Deployment’s pods is called a **rollout**. Try `rollout restart`, or a second `apply`.'
-      zh-CN: '[环境变量](#copy-PRICE)要等新容器启动才会更新。替换 Deployment 的 Pod 叫**滚动更新**。试试 `rollout restart`，或者再 `apply` 一次。'
+      en: '[An outdated copy](#copy-PRICE) needs a new container. Replacing a Deployment’s pods is called a **rollout**. Try `rollout restart`, or a second `apply`.'
+      zh-CN: '[没跟着变的值](#copy-PRICE)要等新容器启动才会更新。替换 Deployment 的 Pod 叫**滚动更新**。试试 `rollout restart`，或者再 `apply` 一次。'
     keywords: [kubectl rollout restart]
     label: { en: Restart it, zh-CN: 重启 Deployment }
     do:
@@ -198,10 +198,10 @@ stops:
   - name: { en: A Secret, zh-CN: Secret }
     text:
       en: A password belongs in a Secret, which fewer people may read. We swap the files for one, and ask kubectl for its **base64** value.
-      zh-CN: 密码应该放进 Secret，这样就能限制谁可以读。我们去掉挂载的文件，换上一个 Secret，再用 kubectl 查它的 **base64** 值。
+      zh-CN: 密码应该放进 Secret，这样就能限制读取权限。我们去掉挂载的文件，换上一个 Secret，再用 kubectl 查看其 **base64** 值。
     aside:
       en: The container gets the password as plain text. Protect a Secret by limiting who may read it, and by turning on encryption at rest, so that the cluster stores it encrypted.
-      zh-CN: 容器拿到的密码是明文。要保护 Secret，得收紧读取权限，并开启静态加密，让集群把它加密后再保存。
+      zh-CN: 容器拿到的密码是明文。要保护 Secret，得收紧读取权限，并开启静态加密，让集群先加密再保存。
     keywords: [base64, encryption at rest, 敏感信息]
     do:
       - run: kubectl create secret generic db --from-literal=PASSWORD=example
@@ -233,7 +233,7 @@ quiz:
   stop: 5
   ask:
     en: Two pods read a password from a Secret as a variable. You change the Secret, and an hour later scale to three pods. Nothing has restarted. Which have the new password?
-    zh-CN: 两个 Pod 通过环境变量读取 Secret 里的密码。你修改了 Secret，一小时后扩容到三个，其间没有发生重启。哪些 Pod 拿到的是新密码？
+    zh-CN: 两个 Pod 通过环境变量读取 Secret 里的密码。你修改了 Secret，一小时后扩容到三个 Pod，其间没有发生重启。哪些 Pod 拿到的是新密码？
   options:
     - text: { en: All three of the pods, zh-CN: 三个 Pod 全都是 }
       because: { en: A running container’s variables are never updated., zh-CN: 容器运行期间，环境变量不会更新。 }

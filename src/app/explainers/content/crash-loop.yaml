@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Pod 一直重启怎么排查, 容器为什么一直重启, Pod 启动失败的常见原因, 镜像拉取失败怎么办, 怎么查看崩溃容器的日志, 容器一启动就退出]
 answer:
   en: Both mean that Kubernetes waits before it tries again. For ImagePullBackOff, read the pod’s events, and for CrashLoopBackOff, its log.
-  zh-CN: 两者都表示 Kubernetes 要等一会儿再重试。遇到 ImagePullBackOff 就看 Pod 的事件，遇到 CrashLoopBackOff 就看它的日志。
+  zh-CN: 两者都表示 Kubernetes 要等一会儿再重试。遇到 ImagePullBackOff 就看 Pod 的事件，遇到 CrashLoopBackOff 就看容器的日志。
 
 cluster: { nodes: 1 }
 files:
@@ -84,7 +84,7 @@ stops:
   - name: { en: The image does not arrive, zh-CN: 镜像拉不下来 }
     text:
       en: A colleague starts their own build of your site, but mistypes [its image](#container-image). After each failed download, the kubelet [waits](#container-deadline). That **back-off** shows as **ImagePullBackOff**, and after a crash as **CrashLoopBackOff**.
-      zh-CN: 同事自己构建并启动了你的网站，却写错了[镜像](#container-image)。每次下载失败，kubelet 都要[等一等](#container-deadline)。这种等待叫**退避**，显示为 **ImagePullBackOff**；崩溃之后的退避则显示为 **CrashLoopBackOff**。
+      zh-CN: 同事自己构建并启动了你的网站，却写错了[镜像名](#container-image)。每次下载失败，kubelet 都要[等一等](#container-deadline)。这种等待叫**退避**，显示为 **ImagePullBackOff**；崩溃之后的退避则显示为 **CrashLoopBackOff**。
     keywords: [ImagePullBackOff, ErrImagePull, Back-off pulling image]
     do:
       - run: kubectl run site --image=student/site:v33 --labels=app=site
@@ -94,7 +94,7 @@ stops:
     subject: [containerImage]
     says:
       en: Each wait is longer, and every visit fails.
-      zh-CN: 一次比一次等得久，所有访问都失败了。
+      zh-CN: 等待时间越来越长，所有访问都失败了。
     goal:
       objects: { kind: pod, name: site, where: { 'status.containerStatuses[0].state.waiting.reason': { equals: ImagePullBackOff } } }
 
@@ -154,7 +154,7 @@ stops:
     subject: [deadline]
     says:
       en: It exits at once, again and again. Each wait is twice as long.
-      zh-CN: 它一启动就退出，反反复复，每次等待都比上一次长一倍。
+      zh-CN: 容器一再启动又立即退出，每次等待都比上一次长一倍。
     goal:
       objects: { kind: pod, name: site, where: { 'status.containerStatuses[0].restartCount': { min: 2 }, 'status.containerStatuses[0].lastState.terminated.exitCode': 1 } }
 
@@ -164,7 +164,7 @@ stops:
       zh-CN: 这次程序运行过了，可以看看[它的日志](#chapter-output)。
     aside:
       en: 'If the next attempt has already begun, `kubectl logs --previous` reads the one that failed. A container that went over its memory limit leaves no error in its log either: `kubectl describe pod` shows it as OOMKilled.'
-      zh-CN: 如果下一次尝试已经开始，用 `kubectl logs --previous` 可以看到失败的那一次。容器因超出内存限制值被杀死时，日志里同样没有报错，`kubectl describe pod` 会显示 OOMKilled。
+      zh-CN: 如果下一次尝试已经开始，用 `kubectl logs --previous` 可以看到上次失败时的日志。容器因超出内存限制值被杀死时，日志里同样没有报错，`kubectl describe pod` 会显示 OOMKilled。
     keywords: [kubectl logs --previous, Last State]
     do:
       - run: kubectl logs site
@@ -184,7 +184,7 @@ stops:
     aside:
       en: Waiting helps only if the cause passes by itself, such as another server that is still starting.
       zh-CN: 只有问题会自行消失时，等待才有用，比如依赖的服务还没启动完。
-    label: { en: Set PRICE, zh-CN: 设置 PRICE }
+    label: { en: Remove the cause, zh-CN: 消除原因 }
     do:
       - run: kubectl create configmap site --from-literal=PRICE=20
       - run: kubectl delete pod site
@@ -218,7 +218,7 @@ stops:
     deeper: true
     text:
       en: The kubelet goes by how soon a container exits, and not by why. It forgets earlier exits once a run has lasted ten minutes. So [steady](pods/default/steady), which exits every 15 minutes, never waits. We compare [worker](pods/default/worker) with it for [about 40 minutes](#lanes).
-      zh-CN: kubelet 只看容器多快退出，不管它为什么退出。只要有一次连续运行了十分钟，之前的退出就一笔勾销。所以每 15 分钟退出一次的 [steady](pods/default/steady) 从不用等。我们拿 [worker](pods/default/worker) 和它对比，观察[大约 40 分钟](#lanes)。
+      zh-CN: kubelet 只看容器运行多久后退出，不管退出的原因。只要容器有一次连续运行了十分钟，之前的退出就一笔勾销。所以每 15 分钟退出一次的 [steady](pods/default/steady) 从来不用等待。我们拿 [worker](pods/default/worker) 和它对比，观察[大约 40 分钟](#lanes)。
     knobs:
       - { name: runs, label: { en: worker exits after, zh-CN: worker 运行多久后退出 }, min: 1, max: 13, step: 2, unit: ' min', start: 3 }
       - { name: code, label: { en: Exit code, zh-CN: 退出码 }, options: [0, 1], start: 1 }
@@ -245,7 +245,7 @@ stops:
         says: { en: 'worker exited $SEEN(exits|time|times), and was always restarted at once.', zh-CN: worker 退出了 $SEEN(exits) 次，每次都立即重启。 }
       - says: { en: 'worker exited $SEEN(exits|time|times), and had to wait $SEEN(waits|time|times).', zh-CN: worker 退出了 $SEEN(exits) 次，其中 $SEEN(waits) 次要先退避。 }
     turn:
-      ask: { en: let worker keep exiting without any back-off., zh-CN: 让 worker 照样反复退出，却一次也不退避。 }
+      ask: { en: let worker keep exiting without any back-off., zh-CN: 让 worker 照样反复退出，却从不触发退避。 }
       seen: { waits: 0, exits: { min: 2 } }
       parts:
         waits: { en: 'no back-off, now $SEEN(waits)', zh-CN: '不退避，现在 $SEEN(waits) 次' }

@@ -53,10 +53,10 @@ stops:
       zh-CN: 三个副本
     text:
       en: '[Your site](deployments.apps/default/site) has [three pods](pods/default/site-*), and visitors. You will break a container, a pod and a node. Who repairs each?'
-      zh-CN: '[你的网站](deployments.apps/default/site)有[三个 Pod](pods/default/site-*)，访客不断。接下来你要弄坏一个容器、一个 Pod 和一个节点。它们各由谁来修？'
+      zh-CN: '[你的网站](deployments.apps/default/site)有[三个 Pod](pods/default/site-*)，访客不断。接下来你要弄坏一个容器、一个 Pod 和一个节点。这些故障各由谁来修复？'
     note:
       en: We ask for three replicas and get one on each node. Kubernetes keeps comparing that number with reality. We will break three things, each larger than the last, and ask who notices.
-      zh-CN: 我们要求三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。
+      zh-CN: 我们要求运行三个副本，每个节点上各有一个。Kubernetes 会不断把这个数字与实际情况比较。接下来制造三次故障，一次比一次大，看看分别由谁发现。
     lines: 'replicas: 3'
     subject: [pods/default/site-*]
     view: &named { name: cluster, layers: [names], without: [lanes] }
@@ -93,7 +93,7 @@ stops:
         - en: Only the container has died. Its pod still exists, so no new pod is needed.
           zh-CN: 崩溃的只是容器，Pod 还在，所以不需要新的 Pod。
         - en: The kubelet watches the containers on its node, and does not need a command from us to restart one.
-          zh-CN: kubelet 一直盯着本节点的容器，不用我们下命令就会重启它。
+          zh-CN: kubelet 一直盯着本节点的容器，不用我们下命令就会重启崩溃的容器。
     do:
       - fault: { type: containerKill, namespace: default, pod: $POD(site@node-2), container: site }
     play: [ containerKill, crash, restart ]
@@ -114,7 +114,7 @@ stops:
       zh-CN: 再把一个 Pod 整个删掉。
     note:
       en: A deleted pod never comes back. The ReplicaSet controller counts two where three are wanted, and creates another. It has a new name and a new IP address, which is why clients use a Service instead of pod addresses.
-      zh-CN: 被删除的 Pod 不会回来。ReplicaSet 控制器发现应有三个、实际只有两个，于是新建一个。新 Pod 的名字和 IP 都变了，所以客户端应当访问 Service，而不是 Pod 的地址。
+      zh-CN: 被删除的 Pod 不会回来。ReplicaSet 控制器发现应有三个 Pod，实际只有两个，于是新建一个。新 Pod 的名字和 IP 都变了，所以客户端应当访问 Service，而不是 Pod 的地址。
     do:
       - run: kubectl delete pod $POD(site@node-2)
     play: [ storeTerminate, recreate ]
@@ -139,7 +139,7 @@ stops:
       zh-CN: 心跳每十秒发送一次。在 Kubernetes 1.32 之前，节点控制器等待的是 40 秒，而不是 50 秒。
     note:
       en: A dead node cannot report its own failure. Its heartbeats just stop. After about 50 seconds the node controller marks it NotReady. No replacement exists yet, because the control plane cannot tell a dead machine from a broken cable.
-      zh-CN: 宕机的节点无法报告自己的故障，只是心跳停了。大约 50 秒后，节点控制器把它标为 NotReady。此时还没有替代的 Pod，因为控制平面分不清是机器坏了还是网线断了。
+      zh-CN: 宕机的节点无法报告自己的故障，只是心跳停了。大约 50 秒后，节点控制器把该节点标为 NotReady。此时还没有替代的 Pod，因为控制平面分不清是机器坏了还是网线断了。
     poll:
       question:
         en: node-2 loses power. What happens in the first minute?
@@ -176,14 +176,14 @@ stops:
       en: The pod on the dead node
       zh-CN: 宕机节点上的 Pod
     text:
-      en: '[The node](nodes//node-2) may have lost only its network, and could return. Giving up its pods is called **eviction**.'
-      zh-CN: '[这个节点](nodes//node-2)也许只是断了网，还可能回来。放弃它上面的 Pod，叫作**驱逐**。'
+      en: Kubernetes knows only that [the node](nodes//node-2) is silent, and may return. Giving up its pods is called **eviction**.
+      zh-CN: Kubernetes 只知道[这个节点](nodes//node-2)失联了，也许还会恢复。放弃节点上的 Pod，叫作**驱逐**。
     aside:
       en: A lost node gets a **taint**, a mark that drives pods away. By default a pod **tolerates** it, or puts up with it, for five minutes.
-      zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 能忍多久由**容忍度**决定，默认是五分钟。
+      zh-CN: 失联的节点会被打上**污点**，这种标记会赶走 Pod。Pod 还能停留多久由**容忍度**决定，默认是五分钟。
     note:
       en: By default Kubernetes waits five minutes for an unreachable node, and the other two replicas carry the load. Then the pod is evicted and replaced on a healthy node. The old one stays Terminating, because only its kubelet can confirm that it has stopped.
-      zh-CN: 默认情况下，Kubernetes 会等失联的节点五分钟，这期间由另外两个副本承担负载。之后旧 Pod 被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有它的 kubelet 才能确认它已停止。
+      zh-CN: 默认情况下，Kubernetes 会等失联的节点五分钟，这期间由另外两个副本承担负载。之后旧 Pod 被驱逐，新 Pod 在健康的节点上启动。旧 Pod 一直是 Terminating，因为只有所在节点的 kubelet 才能确认它已停止。
     label: { en: It stays off, zh-CN: 一直断电 }
     keywords: [tolerationSeconds, node.kubernetes.io/unreachable]
     play: [ wait_toleration, evictAndReplace ]
@@ -214,7 +214,7 @@ stops:
       zh-CN: 节点恢复
     text:
       en: The evicted pod stayed Terminating, because only its kubelet can confirm that it has stopped. We power [node-2](nodes//node-2) on, and the old pod finally disappears. The node then stays empty. [Three replicas](pods/default/site-*) are running, which is all that we asked for, and a running pod is never moved.
-      zh-CN: 被驱逐的 Pod 一直停在 Terminating，因为只有它的 kubelet 才能确认它已停止。给 [node-2](nodes//node-2) 通电后，旧 Pod 终于消失，节点却空着：[三个副本](pods/default/site-*)都在运行，要求已经满足，而运行中的 Pod 不会被搬动。
+      zh-CN: 被驱逐的 Pod 一直停在 Terminating，因为只有所在节点的 kubelet 才能确认它已停止。给 [node-2](nodes//node-2) 通电后，旧 Pod 终于消失，节点却空着：[三个副本](pods/default/site-*)都在运行，要求已经满足，而运行中的 Pod 不会被搬动。
     deeper: true
     note:
       en: 'The kubelet confirms the deletion, and the old pod disappears. Three replicas are running, so nothing else has to change. To sum up: the kubelet heals containers, the ReplicaSet heals pods, and eviction handles lost nodes.'
@@ -253,7 +253,7 @@ stops:
       zh-CN: 要等多久
     text:
       en: A pod can set its own **toleration**. A short one heals sooner, but also replaces pods after a brief network fault. We deploy [the site](deployments.apps/default/site) again, and cut the power.
-      zh-CN: Pod 可以自己设定**容忍**的时长。设得短，恢复得快，但网络稍有中断 Pod 也会被换掉。我们重新部署[网站](deployments.apps/default/site)，再断一次电。
+      zh-CN: Pod 可以自己设定**容忍**的时长。设得短，恢复得快，但网络稍有中断，Pod 也会被换掉。我们重新部署[网站](deployments.apps/default/site)，再断一次电。
     deeper: true
     knobs:
       - { name: tolerates, label: { en: Pods tolerate a lost node for, zh-CN: Pod 容忍节点失联的时长 }, min: 0, max: 300, step: 30, unit: s, start: 120 }
@@ -310,12 +310,12 @@ quiz:
   stop: 2
   ask:
     en: You start a single pod with `kubectl run`, without a Deployment. From which failure does it recover?
-    zh-CN: 你用 `kubectl run` 启动了一个单独的 Pod，没有 Deployment。它能从哪种故障中恢复？
+    zh-CN: 你用 `kubectl run` 启动了一个单独的 Pod，没有 Deployment。这个 Pod 能从哪种故障中恢复？
   options:
     - text: { en: Its node is destroyed, zh-CN: 所在节点彻底损坏 }
       because: { en: 'A pod never moves, and no ReplicaSet would create another.', zh-CN: Pod 不会迁移，也没有 ReplicaSet 来重建。 }
     - text: { en: It is deleted by mistake, zh-CN: Pod 被误删 }
-      because: { en: Nothing records that it should exist., zh-CN: 没有任何记录说它应该存在。 }
+      because: { en: Nothing records that it should exist., zh-CN: 没有任何记录要求这个 Pod 存在。 }
     - text: { en: Its container crashes, zh-CN: 容器崩溃 }
       right: true
       because: { en: The kubelet restarts containers without any controller., zh-CN: kubelet 重启容器，不需要任何控制器。 }

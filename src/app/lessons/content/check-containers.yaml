@@ -26,8 +26,8 @@ setup:
 
 tasks:
   - ask:
-      en: 'Two libraries each have an nginx, which serves `/usr/share/nginx/html/`. Give one the notice: `$ docker cp FILE CONTAINER:FOLDER`'
-      zh-CN: 两家图书馆各有一个 nginx 容器，网页放在 `/usr/share/nginx/html/`。请把闭馆通知放进其中一个：`$ docker cp FILE CONTAINER:FOLDER`
+      en: 'Two libraries each have an nginx, which serves `/usr/share/nginx/html/`. Copy the notice into one of them.'
+      zh-CN: 两家图书馆各有一个 nginx 容器，网页放在 `/usr/share/nginx/html/`。请把闭馆通知复制到其中一个容器里。
     checklist:
       - text:
           en: Port $PORT shows the notice in `index.html`
@@ -42,11 +42,11 @@ tasks:
         goal: { output: { of: 'curl -s localhost:8080', contains: Welcome to nginx } }
         unmet:
           - en: Its welcome page is gone. A new container of the image would have it again.
-            zh-CN: 它的欢迎页没了。用镜像新建一个容器，就能找回来。
+            zh-CN: 原来的欢迎页不见了。用镜像新建一个容器即可恢复。
     hints:
       - text:
           en: Find the container with the port $PORT. Only its own files must change.
-          zh-CN: 先找到使用 $PORT 端口的容器。只需要改它自己的文件。
+          zh-CN: 先找到使用 $PORT 端口的容器。只需修改该容器里的文件。
       - text:
           en: Type `$ docker cp index.html $RIGHT:/usr/share/nginx/html/`
           zh-CN: 输入 `$ docker cp index.html $RIGHT:/usr/share/nginx/html/`
@@ -57,7 +57,7 @@ tasks:
 
 debrief:
   en: Both containers come from one image. Each still has its own files.
-  zh-CN: 两个容器来自同一个镜像。但它们各有各的文件。
+  zh-CN: 两个容器来自同一个镜像。不过，它们各有各的文件。
 ability:
   en: Change the files of one container.
   zh-CN: 修改某一个容器里的文件。
