@@ -30,7 +30,7 @@ cases:
     prediction:
       ask:
         en: Someone deletes the ConfigMap. Then you scale to two pods. Which run?
-        zh-CN: 有人删掉了 ConfigMap，随后你扩到两个 Pod。哪些能运行？
+        zh-CN: 有人删掉了 ConfigMap，随后你扩容到两个 Pod。哪些 Pod 能运行？
       options:
         - text: { en: Both of them, zh-CN: 两个都能 }
           because:
@@ -49,7 +49,7 @@ cases:
       - text: { en: A variable follows its ConfigMap after a minute, zh-CN: 变量过一分钟左右就会跟上 ConfigMap }
         because:
           en: Files from a ConfigMap do that. Variables do not.
-          zh-CN: 来自 ConfigMap 的文件会这样，变量不会。
+          zh-CN: 会自动更新的是来自 ConfigMap 的文件，不是变量。
       - text: { en: The Deployment keeps the value, zh-CN: Deployment 里存着这个值 }
         because:
           en: The Deployment only says where to find the value.
@@ -57,12 +57,12 @@ cases:
       - text: { en: A new pod copies an old one, zh-CN: 新 Pod 是照着旧 Pod 复制的 }
         because:
           en: Each pod is made from the template, and reads the ConfigMap itself.
-          zh-CN: 每个 Pod 都按模板创建，自己去读 ConfigMap。
+          zh-CN: 每个 Pod 都按模板创建，各自读取 ConfigMap。
       - text: { en: A variable is set as its container starts, zh-CN: 变量的值是在容器启动时填入的 }
         right: true
         because:
           en: Only then is the ConfigMap needed.
-          zh-CN: 只有那时才需要 ConfigMap。
+          zh-CN: 只有启动时才需要 ConfigMap。
     do:
       - run: kubectl delete configmap rules
       - run: kubectl scale deployment game --replicas=2
@@ -84,7 +84,7 @@ cases:
       - run: sleep 120
     situation:
       en: A game’s variable `LIVES` comes from a ConfigMap. That said 10 when the pod started, and now says 20.
-      zh-CN: 游戏的环境变量 `LIVES` 来自 ConfigMap。Pod 启动时值是 10，现在已经改成了 20。
+      zh-CN: 游戏的环境变量 `LIVES` 来自 ConfigMap。Pod 启动时该值为 10，现在已经改成了 20。
     prediction:
       ask:
         en: The program crashes, and the kubelet restarts it in the same pod. What is `LIVES` then?
@@ -102,7 +102,7 @@ cases:
           right: true
           because:
             en: A restart makes a new container, which gets the current value.
-            zh-CN: 重启会创建新容器，它拿到的是现在的值。
+            zh-CN: 重启会创建新容器，新容器读到的是当前值。
     reasons:
       - text: { en: The ConfigMap is read for each new container, zh-CN: 每个新容器启动时都会读 ConfigMap }
         right: true
@@ -120,7 +120,7 @@ cases:
       - text: { en: A crash wipes the settings that the pod was given, zh-CN: 崩溃会清空 Pod 得到的配置 }
         because:
           en: The settings are kept outside the container, so a crash cannot harm them.
-          zh-CN: 配置保存在容器之外，崩溃影响不到它们。
+          zh-CN: 配置保存在容器之外，崩溃不会影响配置。
     do:
       - fault: { type: containerKill, pod: $POD(game), container: game }
       - run: kubectl exec deployment/game -- printenv LIVES

@@ -14,11 +14,11 @@ cases:
         - text: { en: 'It is killed, and then restarted', zh-CN: 先被杀死，然后又被重启 }
           because:
             en: That would happen if you ran the command on the node itself.
-            zh-CN: 在节点上直接运行这条命令，才会这样。
+            zh-CN: 在节点上直接运行这条命令，才会有这种结果。
         - text: { en: 'It is killed, and stays dead', zh-CN: 被杀死，不再启动 }
           because:
             en: The command cannot reach a process in another container.
-            zh-CN: 这条命令碰不到别的容器里的进程。
+            zh-CN: 这条命令影响不到其他容器里的进程。
         - text: { en: 'It runs on, and notices nothing', zh-CN: 照常运行，不受影响 }
           right: true
           because:
@@ -36,12 +36,12 @@ cases:
       - text: { en: A container is only a package of files, zh-CN: 容器只是一包文件，没有隔离作用 }
         because:
           en: The package is the image. A running container is a process that is fenced off.
-          zh-CN: 那包文件是镜像。运行中的容器是被隔开的进程。
+          zh-CN: 那包文件指的是镜像。运行中的容器是被隔开的进程。
       - text: { en: A container is shown only its own processes, zh-CN: 内核只让每个容器看到自己的进程 }
         right: true
         because:
           en: The shared kernel gives each its own view.
-          zh-CN: 内核虽然共用，各容器看到的却不同。
+          zh-CN: 内核虽然共用，各容器看到的内容却不同。
     do:
       - run: kubectl exec tool -- pkill -9 nginx
       - run: kubectl exec tool -- ps
@@ -53,7 +53,7 @@ cases:
       - objects: { kind: pod, name: blog, where: { 'status.containerStatuses[0].restartCount': 0 } }
     says:
       en: tool sees no nginx among its processes, so nothing was killed.
-      zh-CN: tool 看到的进程里没有 nginx，所以什么也没杀死。
+      zh-CN: tool 看到的进程里没有 nginx，所以没有进程被杀死。
 
   - cluster: { nodes: 1 }
     setup:
@@ -64,13 +64,13 @@ cases:
     prediction:
       ask:
         en: You start it on the same node. Which kernel does it use?
-        zh-CN: 你在同一个节点上启动了这个镜像。它用的是哪个内核？
+        zh-CN: 你在同一个节点上启动了这个镜像。容器用的是哪个内核？
       options:
         - text: { en: The same old kernel as before, zh-CN: 还是原来那个旧内核 }
           right: true
           because:
             en: It uses the node’s kernel. A newer one takes a node upgrade or a virtual machine.
-            zh-CN: 它用的是节点的内核。想要新内核，得升级节点或者用虚拟机。
+            zh-CN: 容器用的是节点的内核。想要新内核，得升级节点或者用虚拟机。
         - text: { en: 'A newer one, just for itself', zh-CN: 新版内核，只给它自己用 }
           because:
             en: A virtual machine would boot its own kernel, but a container boots nothing.
@@ -84,7 +84,7 @@ cases:
         right: true
         because:
           en: The image supplies programs and files. The kernel is the one that is already running.
-          zh-CN: 镜像只提供程序和文件，内核用的是节点现成的。
+          zh-CN: 镜像只提供程序和文件，内核则由节点提供。
       - text: { en: 'An image holds a whole system, with its kernel', zh-CN: 镜像里是完整的系统，包括内核 }
         because:
           en: An image of Ubuntu has Ubuntu’s programs and files, but no kernel to boot.
@@ -92,11 +92,11 @@ cases:
       - text: { en: The first container on a node sets the kernel for the others, zh-CN: 节点上的第一个容器决定其他容器的内核 }
         because:
           en: The kernel was running before any container. No image has a say in it.
-          zh-CN: 还没有任何容器时内核就在运行了，哪个镜像都决定不了它。
+          zh-CN: 内核在所有容器启动之前就已运行，不由任何镜像决定。
       - text: { en: A node installs the newest kernel among its images, zh-CN: 节点会装上各个镜像里最新的内核 }
         because:
           en: An image’s files stay inside its containers, and install nothing on the node.
-          zh-CN: 镜像的文件只在它的容器里，不会往节点上装任何东西。
+          zh-CN: 镜像的文件只存在于容器里，不会往节点上装任何东西。
     do:
       - run: kubectl run new --image=ubuntu:24.04 --labels=app=report -- sh -c 'uname -r; sleep infinity'
       - run: kubectl logs -l app=report --prefix

@@ -8,21 +8,21 @@ cases:
     prediction:
       ask:
         en: A colleague deletes the pod. What do you find later?
-        zh-CN: 同事删掉了这个 Pod，想让它从头再来。几分钟后你会看到什么？
+        zh-CN: 同事删掉了这个 Pod，想重新来过。几分钟后你会看到什么？
       options:
         - text: { en: A new pod that keeps crashing, zh-CN: 一个不断崩溃的新 Pod }
           right: true
           because:
             en: It lacks the same password.
-            zh-CN: 新 Pod 缺的还是那个密码。
+            zh-CN: 新 Pod 同样缺少密码。
         - text: { en: A new pod that runs normally, zh-CN: 一个正常运行的新 Pod }
           because:
             en: Nothing has supplied the password, so the program fails as before.
-            zh-CN: 密码还是没人提供，程序照样失败。
+            zh-CN: 仍然没有提供密码，程序照样失败。
         - text: { en: 'No pod, as Kubernetes has given up', zh-CN: 没有 Pod，Kubernetes 放弃了 }
           because:
             en: The Deployment still asks for one pod, so one is created.
-            zh-CN: Deployment 仍然要一个 Pod，所以还会创建。
+            zh-CN: Deployment 仍要求一个 Pod，所以会再建一个。
     reasons:
       - text: { en: The fault belongs to that one pod, zh-CN: 出故障的只是那一个 Pod 自己 }
         because:
@@ -31,16 +31,16 @@ cases:
       - text: { en: Kubernetes stops after several crashes, zh-CN: 崩溃若干次后，Kubernetes 就不再尝试 }
         because:
           en: It waits longer each time, but never gives up.
-          zh-CN: 它每次等得更久，但从不放弃。
+          zh-CN: 等待会越来越久，但重试不会停止。
       - text: { en: A new pod inherits the damaged files, zh-CN: 新 Pod 会继承旧 Pod 损坏的文件 }
         because:
           en: A new pod starts clean, from the image. It fails because its settings are the same.
-          zh-CN: 新 Pod 是从镜像全新启动的。它失败，是因为配置没变。
+          zh-CN: 新 Pod 是从镜像全新启动的。之所以失败，是因为配置没变。
       - text: { en: Every new pod gets the same settings, zh-CN: 每个新 Pod 用的都是同一份配置 }
         right: true
         because:
           en: A fresh start helps only if the cause has gone.
-          zh-CN: 问题解决了，重来才有用。
+          zh-CN: 先解决问题，重建才有用。
     do:
       - run: kubectl delete pod $POD(db)
       - run: kubectl logs deployment/db
@@ -85,7 +85,7 @@ cases:
           right: true
           because:
             en: Its next attempt reaches `stock`, and the program stays up.
-            zh-CN: 它下一次尝试时连上了 `stock`，程序就不再退出。
+            zh-CN: 程序再次启动时连上了 `stock`，就不再退出。
         - text: { en: A new pod in its place, zh-CN: 它被一个新 Pod 换掉了 }
           because:
             en: Crashes restart the container. They do not replace the pod.
@@ -95,15 +95,15 @@ cases:
         right: true
         because:
           en: CrashLoopBackOff is only the wait. Once the cause has gone, a later attempt works.
-          zh-CN: CrashLoopBackOff 只是在等待。问题一解决，再重试就会成功。
+          zh-CN: CrashLoopBackOff 只表示正在等待。问题一解决，再重试就会成功。
       - text: { en: CrashLoopBackOff means that the kubelet has given up, zh-CN: CrashLoopBackOff 表示 kubelet 已经放弃 }
         because:
           en: It never gives up. It only waits longer after each crash.
-          zh-CN: 它从不放弃，只是每崩溃一次就多等一会儿。
+          zh-CN: kubelet 从不放弃，只是每次崩溃后等得更久。
       - text: { en: 'Kubernetes reads the log, and waits for what is missing', zh-CN: Kubernetes 会读日志，等缺的东西出现 }
         because:
           en: Kubernetes does not know why a program ends. It simply tries again.
-          zh-CN: Kubernetes 不知道程序为什么退出，它只是再试一次。
+          zh-CN: Kubernetes 不知道程序为什么退出，只会不断重试。
       - text: { en: A pod that crashes too often is thrown away, zh-CN: 崩溃太多次的 Pod 会被丢弃 }
         because:
           en: The pod stays, however often it crashes. Only its count of restarts grows.

@@ -14,16 +14,16 @@ cases:
         - text: { en: No pod is created, zh-CN: 不会创建新 Pod }
           because:
             en: The ReplicaSet is one pod short, and its controller still works.
-            zh-CN: ReplicaSet 少了一个 Pod，而它的控制器还在工作。
+            zh-CN: ReplicaSet 少了一个 Pod，而控制器仍在工作。
         - text: { en: A new pod runs in its place, zh-CN: 新 Pod 在原处运行 }
           because:
             en: A new pod does not inherit a node. It needs the scheduler, like any other.
-            zh-CN: 新 Pod 不会继承节点，它和别的 Pod 一样需要调度器。
+            zh-CN: 新 Pod 不会沿用原节点，同样需要调度器来分配。
         - text: { en: A new pod only waits, zh-CN: 新 Pod 只能干等着 }
           right: true
           because:
             en: A controller still creates it.
-            zh-CN: 控制器照样会创建它。
+            zh-CN: 控制器照样会创建 Pod。
     reasons:
       - text: { en: The scheduler creates pods, zh-CN: Pod 由调度器创建 }
         because:
@@ -37,11 +37,11 @@ cases:
       - text: { en: The scheduler starts containers, zh-CN: 容器由调度器来启动 }
         because:
           en: The kubelet starts containers. It cannot begin until the pod has been given its node.
-          zh-CN: 启动容器的是 kubelet，但要等 Pod 分到它的节点上才能开始。
+          zh-CN: 启动容器的是 kubelet，但要等 Pod 分配到本节点之后。
       - text: { en: A kubelet replaces its lost pods, zh-CN: kubelet 会补上丢的 Pod }
         because:
           en: A kubelet runs the pods that it is given. It does not count a Deployment’s pods.
-          zh-CN: kubelet 只运行分给它的 Pod，不管 Deployment 的 Pod 够不够数。
+          zh-CN: kubelet 只运行分到本节点的 Pod，不管 Deployment 的 Pod 够不够数。
     do:
       - run: kubectl delete pod $POD(shop)
     view: { name: cluster, layers: [control-plane], without: [lanes] }
@@ -52,7 +52,7 @@ cases:
       - objects: { kind: pods, count: 1, where: { spec.nodeName: { exists: false } } }
     says:
       en: The new pod exists, but has no node. It waits for the scheduler.
-      zh-CN: 新 Pod 已经有了，但还没有节点，正在等调度器。
+      zh-CN: 新 Pod 已经有了，但还没分到节点，正在等调度器。
 
   - cluster: { nodes: 2 }
     setup:
@@ -69,15 +69,15 @@ cases:
           right: true
           because:
             en: You created `solo` yourself. Nobody is there to create the pod of `shop`.
-            zh-CN: '`solo` 是你自己创建的，而 `shop` 的 Pod 没人创建。'
+            zh-CN: '`solo` 是你自己创建的，`shop` 的 Pod 却没有组件来创建。'
         - text: { en: The pods of both, zh-CN: 两者的 Pod 都会 }
           because:
             en: A Deployment is only a record until controllers make a ReplicaSet and pods for it.
-            zh-CN: 在控制器为它创建 ReplicaSet 和 Pod 之前，Deployment 只是一条记录。
+            zh-CN: 在控制器创建出 ReplicaSet 和 Pod 之前，Deployment 只是一条记录。
         - text: { en: No pod of either kind, zh-CN: 两者的 Pod 都不会 }
           because:
             en: A pod that exists needs only the scheduler and a kubelet, and both work.
-            zh-CN: 已经存在的 Pod 只需要调度器和 kubelet，它们都正常。
+            zh-CN: 已经存在的 Pod 只需要调度器和 kubelet，而两者都正常。
     reasons:
       - text: { en: Every pod must pass through a controller before it can start, zh-CN: 每个 Pod 都要经过控制器才能启动 }
         because:

@@ -13,11 +13,11 @@ cases:
       - run: docker build -t student/cafe:v1 .
     situation:
       en: You built this image, which prints `menu.txt`, when the file said “Coffee”. Now you change the file to “Tea”.
-      zh-CN: 这个镜像会打印 `menu.txt`。构建时，文件里写的是 Coffee，现在你把它改成了 Tea。
+      zh-CN: 这个镜像会打印 `menu.txt`。构建时，文件里写的是 Coffee，现在你改成了 Tea。
     prediction:
       ask:
         en: You push the image, and start a pod. What does it print?
-        zh-CN: 你推送镜像，再启动一个 Pod。它会打印什么？
+        zh-CN: 你推送镜像，再启动一个 Pod。Pod 会打印什么？
       options:
         - text: Tea
           because:
@@ -31,12 +31,12 @@ cases:
         - text: { en: 'Nothing, as it cannot start', zh-CN: 什么都不打印，它启动不了 }
           because:
             en: The image is complete and has been pushed, so it starts.
-            zh-CN: 镜像是完整的，也已经推送，所以能启动。
+            zh-CN: 镜像是完整的，也已经推送，所以 Pod 能启动。
     reasons:
       - text: { en: A push uploads your folder as it is then, zh-CN: 推送上传的是文件夹当时的内容 }
         because:
           en: A push uploads the built image, and does not look at your folder.
-          zh-CN: 推送上传的是构建好的镜像，不会去看你的文件夹。
+          zh-CN: 推送上传的是构建好的镜像，与你的文件夹无关。
       - text: { en: Files are copied in during the build, zh-CN: 文件是在构建时复制进镜像的 }
         right: true
         because:
@@ -74,13 +74,13 @@ cases:
     prediction:
       ask:
         en: You ask for two pods of it, one on each node. Which start?
-        zh-CN: 你要用它运行两个 Pod，每个节点一个。哪些能启动？
+        zh-CN: 你要用该镜像运行两个 Pod，每个节点一个。哪些 Pod 能启动？
       options:
         - text: { en: Neither of the two, zh-CN: 两个都启动不了 }
           right: true
           because:
             en: Even node-1 asks the registry.
-            zh-CN: 就连 node-1 也得从仓库拉取。
+            zh-CN: 就连 node-1 也得从仓库拉取镜像。
         - text: { en: Only the one on node-1, zh-CN: 只有 node-1 上的能 }
           because:
             en: The image is in Docker’s own store, which Kubernetes does not use.
@@ -106,7 +106,7 @@ cases:
       - text: { en: Nodes build a missing image themselves, zh-CN: 缺少镜像时，节点会自己构建 }
         because:
           en: Kubernetes builds nothing, and never sees your Dockerfile.
-          zh-CN: Kubernetes 不做构建，也见不到你的 Dockerfile。
+          zh-CN: Kubernetes 不构建镜像，也不会读取你的 Dockerfile。
     do:
       - run: kubectl create deployment cafe --image=student/cafe:v1 --replicas=2
     view: { name: node, section: images }

@@ -37,7 +37,7 @@ cases:
         - text: { en: 'ant, bee and cat', zh-CN: ant、bee 和 cat }
           because:
             en: '`cat` lacks `env=prod`, and one missing label is enough to be left out.'
-            zh-CN: '`cat` 没有 `env=prod`，缺一个标签就不会被选中。'
+            zh-CN: '`cat` 没有 `env=prod`，缺少任何一个标签都不会被选中。'
     reasons:
       - text: { en: A pod needs exactly these labels, zh-CN: Pod 的标签必须和选择算符完全一样 }
         because:
@@ -50,7 +50,7 @@ cases:
       - text: { en: Only a selector’s last label counts, zh-CN: 选择算符里只有最后一个标签算数 }
         because:
           en: All of them count. A pod with `env=prod` alone would be left out.
-          zh-CN: 每个都算数。只有 `env=prod` 的 Pod 不会被选中。
+          zh-CN: 每个标签都算数。只带 `env=prod` 的 Pod 不会被选中。
       - text: { en: A pod needs at least these labels, zh-CN: 选择算符里的标签，Pod 必须都有 }
         right: true
         because:
@@ -107,34 +107,34 @@ cases:
         - text: { en: 'It leaves the Service, and a new pod is added', zh-CN: 离开 Service，并有新 Pod 顶替 }
           because:
             en: It still has `app=api`, so no replica is missing.
-            zh-CN: 它还有 `app=api`，所以副本一个也不少。
+            zh-CN: 该 Pod 仍带有 `app=api`，所以副本一个也不少。
         - text: { en: 'It leaves the Service, and is not replaced', zh-CN: 离开 Service，也没有新 Pod 顶替 }
           right: true
           because:
             en: It no longer matches the Service, but still counts as one of the two replicas.
-            zh-CN: 它不再符合 Service 的选择算符，但仍计入那两个副本。
+            zh-CN: 该 Pod 不再符合 Service 的选择算符，但仍计入副本数。
         - text: { en: It goes on getting requests, zh-CN: 继续收到请求 }
           because:
             en: The Service wants `env=prod`, which this pod no longer has.
-            zh-CN: Service 要求 `env=prod`，而它已经不符合了。
+            zh-CN: Service 要求 `env=prod`，而该 Pod 已不再符合。
     reasons:
       - text: { en: 'Each selector is checked separately, at every change', zh-CN: 每次变化后，各个选择算符分别重新判断 }
         right: true
         because:
           en: A pod can match one selector and fail another.
-          zh-CN: 一个 Pod 可以符合这个选择算符，却不符合那个。
+          zh-CN: 一个 Pod 可以符合某个选择算符，却不符合另一个。
       - text: { en: A selector is checked only when a pod is created, zh-CN: 选择算符只在 Pod 创建时判断一次 }
         because:
           en: Selectors always go by the labels that a pod has now.
-          zh-CN: 选择算符看的总是 Pod 现在的标签。
+          zh-CN: 选择算符始终以 Pod 当前的标签为准。
       - text: { en: A Deployment counts the pods that its Service reaches, zh-CN: Deployment 数的是 Service 能访问到的 Pod }
         because:
           en: It counts with its own selector, and knows nothing about the Service.
-          zh-CN: 它按自己的选择算符清点，与 Service 无关。
+          zh-CN: Deployment 按自己的选择算符清点，与 Service 无关。
       - text: { en: A pod is replaced only after it has stopped running, zh-CN: Pod 停止运行之后才会被顶替 }
         because:
           en: A running pod is replaced too if it stops matching. Changing `app` would have done that.
-          zh-CN: 运行中的 Pod 不再符合选择算符，也会被顶替。如果改的是 `app`，就会这样。
+          zh-CN: 运行中的 Pod 一旦不符合选择算符，也会被顶替。如果改的是 `app`，就会这样。
     do:
       - run: kubectl label pod $POD(api) env=test --overwrite
     view: { name: apps, section: labels }
@@ -145,4 +145,4 @@ cases:
       - output: { of: "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^api-\S+$' }
     says:
       en: The Service has one pod left. The Deployment still counts two, and adds none.
-      zh-CN: Service 只剩一个 Pod。Deployment 的副本仍是两个，所以不会再补。
+      zh-CN: Service 后端只剩一个 Pod。Deployment 的副本仍是两个，所以不会新建 Pod。

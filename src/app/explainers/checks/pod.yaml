@@ -19,17 +19,17 @@ cases:
     prediction:
       ask:
         en: You start the pod. What happens?
-        zh-CN: 你启动这个 Pod，会怎样？
+        zh-CN: 启动这个 Pod 后会怎样？
       options:
         - text: { en: 'One runs, and one fails', zh-CN: 一个运行，另一个失败 }
           right: true
           because:
             en: The second finds port 80 in use.
-            zh-CN: 第二个发现 80 端口已被占用。
+            zh-CN: 第二个服务器发现 80 端口已被占用。
         - text: { en: 'Both run, on one node', zh-CN: 两个都运行，在同一节点 }
           because:
             en: They would if they used different ports.
-            zh-CN: 两者用不同的端口，才会这样。
+            zh-CN: 两者使用不同的端口才能都运行。
         - text: { en: 'Both run, on two nodes', zh-CN: 两个都运行，各占一个节点 }
           because:
             en: A pod is never split between nodes, even if its containers get in each other’s way.
@@ -42,11 +42,11 @@ cases:
       - text: { en: Containers are spread over nodes, zh-CN: 容器会分散到各个节点 }
         because:
           en: It can spread pods, but never the containers of one pod.
-          zh-CN: 会分散的是 Pod，同一个 Pod 里的容器不会分开。
+          zh-CN: 不同的 Pod 可以分散，同一个 Pod 里的容器不会分开。
       - text: { en: A pod runs one container at a time, zh-CN: Pod 一次只运行一个容器 }
         because:
           en: They all run together. Only the port is the trouble here.
-          zh-CN: 它们是一起运行的，这里的问题只出在端口上。
+          zh-CN: 这些容器是同时运行的，这里的问题只出在端口上。
       - text: { en: A pod’s containers share an address, zh-CN: Pod 里的容器共用地址 }
         right: true
         because:
@@ -80,7 +80,7 @@ cases:
         - text: { en: Always that of wiki, zh-CN: 总是 wiki 的 }
           because:
             en: A new pod takes nothing over. `wiki` has its own address and its own `localhost`.
-            zh-CN: 新 Pod 不会接管什么。`wiki` 有自己的地址，也有自己的 `localhost`。
+            zh-CN: 新 Pod 不会接管请求。`wiki` 有自己的地址，也有自己的 `localhost`。
         - text: { en: Always that of blog, zh-CN: 总是 blog 的 }
           right: true
           because:

@@ -33,12 +33,12 @@ cases:
     prediction:
       ask:
         en: A new version never passes the probe. How many old pods keep serving?
-        zh-CN: 你发布了一个新版本，它能启动，但始终通不过探针。还有几个旧 Pod 继续提供服务？
+        zh-CN: 你发布了一个新版本，该版本能启动，但始终通不过探针检查。还有几个旧 Pod 继续提供服务？
       options:
         - text: { en: All three, zh-CN: 三个都在 }
           because:
             en: 'That would take `maxUnavailable: 0`. Here two may go before any new pod is ready.'
-            zh-CN: '那得设成 `maxUnavailable: 0`。这里不等新 Pod 就绪，就可以先停两个。'
+            zh-CN: '要全部保留，得设成 `maxUnavailable: 0`。这里不等新 Pod 就绪，就可以先停两个。'
         - text: { en: None, zh-CN: 一个不剩 }
           because:
             en: The new pods run, but are not ready, so they do not count as available.
@@ -47,7 +47,7 @@ cases:
           right: true
           because:
             en: Two may be missing, so two go at once.
-            zh-CN: 允许缺两个，所以两个马上就被停掉。
+            zh-CN: 策略允许缺两个，所以两个旧 Pod 立即停止。
     reasons:
       - text: { en: maxSurge keeps old pods in reserve, zh-CN: maxSurge 规定留几个旧 Pod 作后备 }
         because:
@@ -56,16 +56,16 @@ cases:
       - text: { en: A failed probe rolls the update back by itself, zh-CN: 新 Pod 通不过探针时，Kubernetes 会自动回滚 }
         because:
           en: It never goes back by itself. You must undo the update.
-          zh-CN: 它从不自动回滚，得由你来撤销更新。
+          zh-CN: 回滚不会自动发生，得由你来撤销更新。
       - text: { en: Old pods go once new containers start, zh-CN: 新容器一启动，就会停掉一个旧 Pod }
         because:
           en: With a readiness probe, starting is not enough. The new pod must pass it.
-          zh-CN: 有就绪探针时，光启动还不够，新 Pod 必须通过探针。
+          zh-CN: 有就绪探针时，光启动还不够，新 Pod 必须通过探针检查。
       - text: { en: maxUnavailable limits the missing pods, zh-CN: maxUnavailable 限制就绪的 Pod 最多能缺几个 }
         right: true
         because:
           en: The update goes as far as that allows, and then stays stuck.
-          zh-CN: 缺的 Pod 达到这个数，更新就卡住了。
+          zh-CN: 缺少的 Pod 达到这个数，更新就会卡住。
     do:
       - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:2.0
     view: { name: cluster, layers: [versions], without: [lanes] }
@@ -106,11 +106,11 @@ cases:
       - visitors: { service: shop, rate: 10 }
     situation:
       en: 'The Deployment `shop` has three replicas, `maxSurge: 1` and `maxUnavailable: 0`. It has no readiness probe. Visitors are using it.'
-      zh-CN: 'Deployment `shop` 有三个副本，设置了 `maxSurge: 1` 和 `maxUnavailable: 0`，没有就绪探针。访客正在使用它。'
+      zh-CN: 'Deployment `shop` 有三个副本，设置了 `maxSurge: 1` 和 `maxUnavailable: 0`，没有就绪探针。访客正在访问这个应用。'
     prediction:
       ask:
         en: You release a version that starts and keeps running, but answers no requests. How does the update end?
-        zh-CN: 你发布了一个新版本，它能启动并一直运行，却不响应任何请求。这次更新的结果会怎样？
+        zh-CN: 你发布了一个新版本，该版本能启动并持续运行，却不响应任何请求。这次更新的结果会怎样？
       options:
         - text: { en: 'It finishes, and all requests fail', zh-CN: 更新完成，请求全部失败 }
           right: true
@@ -134,7 +134,7 @@ cases:
       - text: { en: 'maxUnavailable: 0 ensures that working pods remain', zh-CN: 'maxUnavailable: 0 保证总有能用的 Pod' }
         because:
           en: It ensures that ready pods remain. Without a probe, a broken pod can be ready.
-          zh-CN: 它保证的是总有就绪的 Pod。没有探针，坏的 Pod 也能就绪。
+          zh-CN: 该设置只保证总有就绪的 Pod。没有探针，有故障的 Pod 也能就绪。
       - text: { en: The Service tells the Deployment about failed requests, zh-CN: Service 会把失败的请求告诉 Deployment }
         because:
           en: A Service only passes requests on, and reports nothing.

@@ -20,7 +20,7 @@ cases:
         replace: [{ from: 'name: ant', to: 'name: bee' }]
     situation:
       en: Two nodes have almost 8 GiB of memory each. On each, an idle pod requests 6 GiB.
-      zh-CN: 两个节点各有将近 8 GiB 内存，上面各有一个空闲的 Pod，请求了 6 GiB。
+      zh-CN: 两个节点各有将近 8 GiB 内存，上面各有一个空闲的 Pod，内存请求值为 6 GiB。
     prediction:
       ask:
         en: The new pod `cat` requests 3 GiB. What happens to it?
@@ -33,7 +33,7 @@ cases:
         - text: { en: It runs with memory from both nodes, zh-CN: 同时用两个节点的内存运行 }
           because:
             en: 4 GiB are left in all, but a pod must fit on one node.
-            zh-CN: 加起来是还剩 4 GiB，但 Pod 只能放在一个节点上。
+            zh-CN: 两个节点加起来确实还剩 4 GiB，但 Pod 只能放在一个节点上。
         - text: { en: It has to wait without a node, zh-CN: 分不到节点，一直等着 }
           right: true
           because:
@@ -43,7 +43,7 @@ cases:
       - text: { en: The scheduler measures real use, zh-CN: 调度器测量的是实际用掉了多少内存 }
         because:
           en: It counts what pods have requested, because they may need it at any time.
-          zh-CN: 它算的是 Pod 请求了多少，因为 Pod 随时可能用到。
+          zh-CN: 调度器按请求值计算，因为 Pod 随时可能用到这些内存。
       - text: { en: Requests are added up node by node, zh-CN: 请求值按节点分别累加 }
         right: true
         because:
@@ -52,7 +52,7 @@ cases:
       - text: { en: Free memory is added up across the cluster, zh-CN: 调度器把整个集群的空闲内存加在一起算 }
         because:
           en: It tests each node alone, because a pod is never split.
-          zh-CN: 它对每个节点单独判断，因为 Pod 从不拆开。
+          zh-CN: 调度器逐个判断节点，因为 Pod 不能拆分。
       - text: { en: A node takes one pod with a request, zh-CN: 一个节点只能放一个请求内存的 Pod }
         because:
           en: A node takes as many as fit. A request of 1 GiB would have found room.
@@ -67,7 +67,7 @@ cases:
       - objects: { kind: pod, name: cat, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     says:
       en: cat stays Pending.
-      zh-CN: cat 一直是 Pending。
+      zh-CN: cat 一直处于 Pending。
 
   - cluster: { nodes: 2 }
     files:
@@ -91,7 +91,7 @@ cases:
         replace: [{ from: 'name: bee', to: 'name: cat' }, { from: 'cpu: 3', to: 'cpu: 2' }]
     situation:
       en: '`ant` and `bee` each request 3 of their node’s 4 CPUs. `cat` requests 2, and waits for a node.'
-      zh-CN: '`ant` 和 `bee` 各请求了所在节点 4 个 CPU 中的 3 个。`cat` 请求 2 个，正在等节点。'
+      zh-CN: '`ant` 和 `bee` 各请求了所在节点 4 个 CPU 中的 3 个。`cat` 请求 2 个，正在等待调度。'
     prediction:
       ask:
         en: You delete `ant`, and do nothing else. What happens to `cat`?
@@ -101,7 +101,7 @@ cases:
           right: true
           because:
             en: That node now has room, and the scheduler notices.
-            zh-CN: 那个节点现在放得下了，调度器会发现。
+            zh-CN: 调度器会发现，那个节点现在放得下了。
         - text: { en: It starts beside bee, zh-CN: 在 bee 所在的节点上启动 }
           because:
             en: That node still has only 1 CPU left.
@@ -114,20 +114,20 @@ cases:
       - text: { en: The scheduler decides only once about each pod, zh-CN: 对每个 Pod，调度器只判断一次 }
         because:
           en: The decision is final only once the pod has a node.
-          zh-CN: Pod 分到节点之后，结果才不再改变。
+          zh-CN: Pod 分到节点之后，调度结果才不再改变。
       - text: { en: The scheduler fills one node before it uses another, zh-CN: 调度器先填满一个节点，再用下一个 }
         because:
           en: By default it prefers emptier nodes, and it never picks one without room.
-          zh-CN: 它默认更喜欢空一些的节点，而且绝不会选放不下的。
+          zh-CN: 调度器默认优先选较空闲的节点，绝不会选资源不足的节点。
       - text: { en: The scheduler tries again when room becomes free, zh-CN: 有资源空出来时，调度器会再试 }
         right: true
         because:
           en: A waiting pod gets another turn after any change that could help it.
-          zh-CN: 只要变化可能带来空位，调度器就会重试等待中的 Pod。
+          zh-CN: 只要有变化可能腾出资源，调度器就会重试等待中的 Pod。
       - text: { en: A waiting pod takes the place of any deleted pod, zh-CN: 只要有 Pod 被删，等待的 Pod 就会顶上 }
         because:
           en: It must still fit. If too little had been freed, it would go on waiting.
-          zh-CN: 前提是放得下。如果空出来的不够，它还得接着等。
+          zh-CN: 前提是放得下。如果腾出的资源不够，Pod 还得继续等。
     do:
       - run: kubectl delete pod ant
     view: { name: cluster, layers: [requests], without: [lanes] }

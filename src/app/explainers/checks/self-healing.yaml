@@ -4,11 +4,11 @@ cases:
       - run: kubectl run solo --image=nginx:1.27
     situation:
       en: The pod `solo` has no Deployment.
-      zh-CN: Pod `solo` 没有 Deployment。
+      zh-CN: Pod `solo` 不属于 Deployment。
     prediction:
       ask:
         en: Its program crashes. What do you find soon afterwards?
-        zh-CN: 它的程序崩溃了。过一会儿你会看到什么？
+        zh-CN: 其中的程序崩溃了。过一会儿你会看到什么？
       options:
         - text: { en: 'The same pod, running again', zh-CN: 原 Pod 又运行起来了 }
           right: true
@@ -27,12 +27,12 @@ cases:
       - text: { en: Only Deployments are repaired, zh-CN: 有 Deployment 才会修复 }
         because:
           en: That is true of a lost pod, but not of a crashed container.
-          zh-CN: 补 Pod 才需要它，重启容器不需要。
+          zh-CN: 补建 Pod 才需要 Deployment，重启容器不需要。
       - text: { en: A kubelet restarts containers, zh-CN: kubelet 会重启容器 }
         right: true
         because:
           en: That takes no ReplicaSet.
-          zh-CN: 这用不着 ReplicaSet。
+          zh-CN: 重启用不着 ReplicaSet。
       - text: { en: A crash ends the whole pod, zh-CN: 程序崩溃，Pod 就没了 }
         because:
           en: A pod outlives a crash of its container, and keeps its name and address.
@@ -89,16 +89,16 @@ cases:
       - text: { en: Only a pod’s own kubelet can bring the program back, zh-CN: 只有原节点的 kubelet 才能恢复程序 }
         because:
           en: The kubelet restarts containers. A ReplicaSet can create a new pod without it.
-          zh-CN: kubelet 负责重启容器，而 ReplicaSet 不靠它也能创建新 Pod。
+          zh-CN: kubelet 负责重启容器，而 ReplicaSet 不靠 kubelet 也能创建新 Pod。
       - text: { en: A lost pod is replaced only if something keeps count, zh-CN: 有控制器清点，丢失的 Pod 才会补上 }
         right: true
         because:
           en: The Deployment wants one pod, so a controller creates another.
-          zh-CN: Deployment 要一个 Pod，所以控制器又创建了一个。
+          zh-CN: Deployment 要求有一个 Pod，所以控制器又创建了一个。
       - text: { en: A Deployment keeps a spare pod on another node, zh-CN: Deployment 在别的节点上留有备用 Pod }
         because:
           en: There is no spare. The new pod is created only after the old one is given up.
-          zh-CN: 没有备用的。放弃旧 Pod 之后，才会创建新的。
+          zh-CN: 没有备用 Pod。集群放弃旧 Pod 之后，才会新建一个。
     do:
       - fault: { type: nodeStop, node: node-2 }
       - run: sleep 120

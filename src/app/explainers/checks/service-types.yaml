@@ -21,7 +21,7 @@ cases:
         - text: { en: The new address of the load balancer, zh-CN: 负载均衡器的地址 }
           because:
             en: That address is for callers outside. Pods do not need it.
-            zh-CN: 那是给集群外用的，Pod 用不着。
+            zh-CN: 该地址供集群外使用，Pod 用不着。
         - text: { en: A port on one of the nodes, zh-CN: 某个节点上的端口 }
           because:
             en: The nodes do open a port, but the way from inside is still there.
@@ -55,7 +55,7 @@ cases:
       - ran: { command: wget, output: { contains: Welcome to nginx } }
     says:
       en: client still reaches it by name.
-      zh-CN: client 仍然用名字就能访问。
+      zh-CN: client 仍能通过名字访问。
 
   - cluster: { nodes: 2 }
     setup:
@@ -73,7 +73,7 @@ cases:
         - text: { en: At the same address as before, zh-CN: 还是原来那个地址 }
           because:
             en: That address belonged to the load balancer, which is gone.
-            zh-CN: 那是负载均衡器的地址，而它已经没有了。
+            zh-CN: 那是负载均衡器的地址，而负载均衡器已被删除。
         - text: { en: At port 30080 of any node, zh-CN: 任一节点的 30080 端口 }
           right: true
           because:
@@ -100,7 +100,7 @@ cases:
       - text: { en: The nodes take over the address of the load balancer, zh-CN: 节点会接管负载均衡器原来的地址 }
         because:
           en: Nothing takes that address over. Customers must use a node’s own.
-          zh-CN: 没有谁会接管那个地址，顾客得改用节点自己的地址。
+          zh-CN: 那个地址不会被接管，顾客得改用节点自己的地址。
     do:
       - run: kubectl patch service shop -p '{"spec":{"type":"NodePort"}}'
       - visit: http://172.18.0.3:30080/

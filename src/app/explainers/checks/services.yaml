@@ -14,7 +14,7 @@ cases:
         - text: { en: Only the old two, zh-CN: 只有原来的两个 }
           because:
             en: The Service takes every matching pod, whoever made it and whenever.
-            zh-CN: 只要符合选择算符，不管是谁、在什么时候创建的，Service 都会选中。
+            zh-CN: Pod 只要符合选择算符，不管由谁、在何时创建，都会被 Service 选中。
         - text: { en: All three of them, zh-CN: 三个 Pod 都会 }
           right: true
           because:
@@ -23,7 +23,7 @@ cases:
         - text: { en: Only the new one, zh-CN: 只有新的那一个 }
           because:
             en: The old pods still have the label, so they stay in the Service.
-            zh-CN: 原来的 Pod 还带着这个标签，所以仍在 Service 里。
+            zh-CN: 原来的 Pod 还带着这个标签，所以仍是 Service 的后端。
     reasons:
       - text: { en: A Service belongs to one Deployment, zh-CN: Service 属于某一个 Deployment }
         because:
@@ -32,7 +32,7 @@ cases:
       - text: { en: A Service’s list of pods is fixed, zh-CN: Service 的 Pod 名单是固定的 }
         because:
           en: The list changes whenever pods come or go. That is why callers can rely on it.
-          zh-CN: Pod 一有增减，名单就会更新，调用方才能放心用它。
+          zh-CN: Pod 一有增减，名单就会更新，所以调用方可以放心用 Service。
       - text: { en: A Service goes by a pod’s image, zh-CN: Service 是按镜像找 Pod 的 }
         because:
           en: The image does not matter. Without the label, `test` would get no requests.
@@ -41,7 +41,7 @@ cases:
         right: true
         because:
           en: It does not care who made a pod.
-          zh-CN: 它不关心 Pod 是谁创建的。
+          zh-CN: Service 不关心 Pod 是谁创建的。
     do:
       - run: kubectl run test --image=nginx:1.27 --labels=app=shop
     view: { name: cluster, layers: [labels], without: [lanes] }
@@ -73,18 +73,18 @@ cases:
         - text: { en: 'The pods are deleted, and the call fails', zh-CN: Pod 也被删除，访问失败 }
           because:
             en: The Deployment still asks for two pods, so they stay.
-            zh-CN: Deployment 仍然要两个 Pod，所以它们还在。
+            zh-CN: Deployment 仍要求两个 Pod，所以 Pod 还在。
         - text: { en: 'The pods still run, but the call fails', zh-CN: Pod 还在运行，但访问失败 }
           right: true
           because:
             en: The name went with the Service. The pods never depended on it.
-            zh-CN: 名字随 Service 一起没了，而 Pod 本来就不依赖它。
+            zh-CN: 名字随 Service 一起没了，而 Pod 本来就不依赖 Service。
     reasons:
       - text: { en: A Service is only a name and an address in front of pods, zh-CN: Service 只是给 Pod 提供名字和地址 }
         right: true
         because:
           en: The Deployment keeps the pods running, and the Service lets others find them.
-          zh-CN: Deployment 让 Pod 保持运行，Service 让别人找得到它们。
+          zh-CN: Deployment 让 Pod 保持运行，Service 让调用方找得到 Pod。
       - text: { en: A Service owns the pods that it selects, zh-CN: Service 选中的 Pod 就归它所有 }
         because:
           en: A Service only sends requests to pods. It never creates or deletes one.
@@ -92,11 +92,11 @@ cases:
       - text: { en: A Deployment’s name also works as an address, zh-CN: Deployment 的名字也能当地址用 }
         because:
           en: A Deployment has no address, and its name cannot be called.
-          zh-CN: Deployment 没有地址，它的名字也不能用来访问。
+          zh-CN: Deployment 没有地址，也不能通过名字访问。
       - text: { en: 'Without a Service, pods have no IP addresses of their own', zh-CN: 没有 Service，Pod 就没有自己的 IP 地址 }
         because:
           en: Each pod still has its address. What is missing is one name that leads to them.
-          zh-CN: 每个 Pod 仍有自己的地址，缺的是一个能找到它们的名字。
+          zh-CN: 每个 Pod 仍有自己的地址，只是少了一个用来访问的名字。
     do:
       - run: kubectl delete service shop
       - run: sleep 30
@@ -109,4 +109,4 @@ cases:
       - ran: { command: wget, output: { contains: bad address } }
     says:
       en: Both pods still run, but the name shop leads nowhere.
-      zh-CN: 两个 Pod 都还在运行，但 shop 这个名字已经解析不了。
+      zh-CN: 两个 Pod 都还在运行，但 shop 这个名字已无法解析。

@@ -17,11 +17,11 @@ cases:
         - text: { en: A few seconds, zh-CN: 最多几秒钟 }
           because:
             en: That would take a replica that already runs on another node.
-            zh-CN: 那得有副本已经在别的节点上运行才行。
+            zh-CN: 除非别的节点上已有副本在运行。
         - text: { en: Until someone steps in, zh-CN: 直到有人来处理 }
           because:
             en: The shop needs no disk, so new pods can start on node-2 without help.
-            zh-CN: 网店不需要磁盘，新 Pod 不用人帮忙就能在 node-2 上启动。
+            zh-CN: 网店不需要磁盘，新 Pod 无需人工干预就能在 node-2 上启动。
         - text: { en: About six minutes, zh-CN: 大约六分钟 }
           right: true
           because:
@@ -44,7 +44,7 @@ cases:
       - text: { en: Copying pods elsewhere takes long, zh-CN: 把 Pod 复制到别的节点要花很长时间 }
         because:
           en: Nothing is copied, and new pods start in seconds. The time goes on waiting for node-1.
-          zh-CN: 没有什么要复制，新 Pod 几秒就能启动。时间都花在等 node-1 上了。
+          zh-CN: 不需要复制任何东西，新 Pod 几秒就能启动。时间都花在等 node-1 上了。
     do:
       - fault: { type: nodeStop, node: node-1 }
       - run: sleep 120
@@ -90,7 +90,7 @@ cases:
       - visitors: { service: photos, rate: 10 }
     situation:
       en: A photo site has two replicas on different nodes, a readiness probe, and a short pause before a pod stops. Each pod saves uploaded photos inside its container.
-      zh-CN: 一个照片网站有两个副本，分布在不同节点上，带就绪探针，Pod 停止前还会稍等片刻。每个 Pod 都把上传的照片存在自己的容器里。
+      zh-CN: 一个照片网站有两个副本，分布在不同节点上，Pod 配有就绪探针，停止前还会稍等片刻。每个 Pod 都把上传的照片存在自己的容器里。
     prediction:
       ask:
         en: You release a working new version while visitors use the site. What does the update cost?
@@ -113,11 +113,11 @@ cases:
       - text: { en: Replicas keep copies of each other’s files, zh-CN: 副本之间会互相保存文件 }
         because:
           en: Replicas run the same program, but each has only the files that it wrote.
-          zh-CN: 副本运行的是同一个程序，但各自只有自己写的文件。
+          zh-CN: 副本运行的是同一个程序，但文件各存各的，互不共享。
       - text: { en: Replacing a pod always drops its files and some visits, zh-CN: 换 Pod 总会丢文件，也总有访问失败 }
         because:
           en: Visits need not fail. The probe and the pause prevent that.
-          zh-CN: 访问不一定失败，探针和停止前的等待就能避免。
+          zh-CN: 访问不一定失败，探针和停止前的等待就能避免失败。
       - text: { en: 'Replicas and probes protect visits, but not files', zh-CN: 副本和探针保护的是访问，不是文件 }
         right: true
         because:

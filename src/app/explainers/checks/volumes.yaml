@@ -73,15 +73,15 @@ cases:
         right: true
         because:
           en: Data lasts as long as the place where it is kept.
-          zh-CN: 存放的地方还在，数据就还在。
+          zh-CN: 只要存储位置还在，数据就还在。
       - text: { en: Each new image fills the volumes afresh, zh-CN: 每换一次镜像，卷都会按镜像重新填充 }
         because:
           en: A volume is separate from the image, which does not overwrite it.
-          zh-CN: 卷和镜像是分开的，镜像不会覆盖它。
+          zh-CN: 卷独立于镜像，不会被镜像覆盖。
       - text: { en: Any stopped container clears an emptyDir, zh-CN: 只要容器一停，emptyDir 就会被清空 }
         because:
           en: It survives a restart of the container. It is lost here because the pod was replaced.
-          zh-CN: 容器重启时它还在。这里丢失，是因为 Pod 被换掉了。
+          zh-CN: 容器重启不会清空卷。这次丢失数据，是因为 Pod 被换掉了。
     do:
       - run: kubectl set image deployment/notes notes=busybox:1.37
       - run: kubectl exec deployment/notes -- ls /data/note /cache/note
@@ -122,7 +122,7 @@ cases:
     prediction:
       ask:
         en: The program crashes, and is restarted in the same pod. Which notes does it find?
-        zh-CN: 程序崩溃后，在同一个 Pod 里重启了。它能找到哪些笔记？
+        zh-CN: 程序崩溃后，在同一个 Pod 里重启了。程序能找到哪些笔记？
       options:
         - text: { en: Both of the two notes, zh-CN: 两条笔记都能找到 }
           because:
@@ -131,7 +131,7 @@ cases:
         - text: { en: Neither of the two notes, zh-CN: 两条笔记都找不到 }
           because:
             en: The pod is still there, and so is its `emptyDir`.
-            zh-CN: Pod 还在，它的 `emptyDir` 也就还在。
+            zh-CN: Pod 还在，`emptyDir` 也就还在。
         - text: { en: Only the one in /cache, zh-CN: 只有 /cache 里的 }
           right: true
           because:
@@ -145,7 +145,7 @@ cases:
       - text: { en: Only a PersistentVolumeClaim keeps files through a crash, zh-CN: 只有 PVC 里的文件才扛得住崩溃 }
         because:
           en: You need a claim to outlive the pod. For a crash, an `emptyDir` is enough.
-          zh-CN: 换 Pod 也不丢，才需要 PVC。应付崩溃，`emptyDir` 就够了。
+          zh-CN: 换 Pod 也要保留数据，才需要 PVC。应对崩溃，`emptyDir` 就够了。
       - text: { en: 'A restart makes a new container, and volumes belong to the pod', zh-CN: 重启换的是容器，而卷属于 Pod }
         right: true
         because:
@@ -154,7 +154,7 @@ cases:
       - text: { en: Every volume keeps its files until you delete them, zh-CN: 不管哪种卷，文件不删就一直在 }
         because:
           en: An `emptyDir` is deleted with its pod. It survives here only because the pod does.
-          zh-CN: '`emptyDir` 会随 Pod 一起删除。这次还在，只是因为 Pod 还在。'
+          zh-CN: '`emptyDir` 会随 Pod 一起删除。这次文件没丢，只是因为 Pod 还在。'
     do:
       - fault: { type: containerKill, pod: notes, container: notes }
       - run: kubectl exec notes -- ls /cache/note /home/note

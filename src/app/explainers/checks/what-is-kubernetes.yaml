@@ -15,7 +15,7 @@ cases:
       - apply: blog.yaml
     situation:
       en: You have applied `blog.yaml`, and its pod runs.
-      zh-CN: 你应用了 `blog.yaml`，它的 Pod 正在运行。
+      zh-CN: 你应用了 `blog.yaml`，其中定义的 Pod 正在运行。
     prediction:
       ask:
         en: You apply the same file again, unchanged. What runs afterwards?
@@ -33,7 +33,7 @@ cases:
         - text: { en: A new pod in its place, zh-CN: 换成了一个新 Pod }
           because:
             en: The running pod already matches the file, so Kubernetes leaves it alone.
-            zh-CN: 正在运行的 Pod 已经符合文件的要求，Kubernetes 不会动它。
+            zh-CN: 正在运行的 Pod 已经符合文件的要求，Kubernetes 不会改动。
     reasons:
       - text: { en: A file orders one more start, zh-CN: 文件是“再启动一个”的命令 }
         because:
@@ -48,7 +48,7 @@ cases:
         because:
           en: You can apply a file as often as you like. Kubernetes checks it each time.
           zh-CN: 文件想应用几次都可以，Kubernetes 每次都会检查。
-      - text: { en: Applying first clears the old away, zh-CN: 应用时总是先清掉旧的 }
+      - text: { en: Applying first clears the old away, zh-CN: 每次 apply 都先删除旧对象 }
         because:
           en: Applying keeps whatever already matches the file.
           zh-CN: 应用文件时，已经符合要求的东西都会保留。
@@ -102,7 +102,7 @@ cases:
         right: true
         because:
           en: It looks after all nodes as one group, and knows which of them can run a pod.
-          zh-CN: 它把所有节点当作一个整体来管，知道哪些节点能运行 Pod。
+          zh-CN: 控制平面统一管理所有节点，知道哪些节点能运行 Pod。
       - text: { en: Only a person can decide where a program runs, zh-CN: 程序在哪里运行，只能由人决定 }
         because:
           en: That is so with separate machines. In a cluster, the control plane decides.

@@ -16,7 +16,7 @@ wordings:
     - 如何让副本运行在不同的节点上
 answer:
   en: You give each program rules about machines and neighbours. A node selector or affinity chooses by label, and anti-affinity keeps pods apart. A required rule filters nodes, and a preferred one only scores them.
-  zh-CN: 给程序定下规则：用哪些机器，和谁做邻居。nodeSelector 和亲和性按标签挑选，反亲和性让 Pod 彼此分开。必需的规则用于过滤，偏好规则只影响打分。
+  zh-CN: 给程序定下规则：在哪些机器上运行，和谁做邻居。nodeSelector 和亲和性按标签挑选，反亲和性让 Pod 彼此分开。必需的规则用于过滤，偏好规则只影响打分。
 cluster:
   nodes:
     - { name: node-1, labels: { disk: hdd } }
@@ -180,17 +180,17 @@ stops:
         lines: 'nodeName: node-2'
         says:
           en: The scheduler is never asked, so db starts on node-2 even while the scheduler is stopped.
-          zh-CN: 这种写法根本不经过调度器：即使停掉调度器，db 照样在 node-2 上启动。
+          zh-CN: 这种写法完全绕过调度器：即使停掉调度器，db 照样在 node-2 上启动。
         goal:
           objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-2 }, count: 1 }
 
   - name: { en: A rule or a wish, zh-CN: 必需还是偏好 }
     text:
       en: '**Node affinity** is a richer selector, which can be **required** or only **preferred**. [Your site’s search](#decision-pod) asks for `disk=nvme`, which [no node](nodes//*) has. Try it both ways.'
-      zh-CN: '**节点亲和性**是加强版的 nodeSelector，可以是**必需**的（硬性），也可以只是**偏好**（软性）。[网站的搜索服务](#decision-pod)想要 `disk=nvme`，而[所有节点](nodes//*)都没有。两种写法都试试。'
+      zh-CN: '**节点亲和性**是加强版的 nodeSelector，可以是**必需**的（硬性），也可以只是**偏好**（软性）。[网站的搜索服务](#decision-pod)想要 `disk=nvme`，而[所有节点](nodes//*)都没有这个标签。两种写法都试试。'
     aside:
       en: Both field names end in “IgnoredDuringExecution”, because a running pod stays even if the labels change.
-      zh-CN: 两个长字段名都以 IgnoredDuringExecution 结尾，意思是 Pod 运行之后，标签再变也不管了。
+      zh-CN: 两个长字段名都以 IgnoredDuringExecution 结尾，意思是 Pod 运行之后，标签再变化也不受影响。
     keywords: [ nodeAffinity ]
     label: { en: Preferred, zh-CN: 偏好 }
     do:
@@ -267,7 +267,7 @@ stops:
         - en: The rule is required, so two copies may not share a node, even if it has room for both.
           zh-CN: 规则是必需的，所以即使节点放得下，两个副本也不能共用一个节点。
         - en: Each copy is placed separately, so the one that finds no node does not hold back the others.
-          zh-CN: 每个副本是单独调度的，找不到节点的那一个不会拖累其他副本。
+          zh-CN: 每个副本是单独调度的，某个副本找不到节点，不会影响其他副本。
     knobs:
       - { name: replicas, label: { en: Replicas, zh-CN: 副本数 }, min: 2, max: 6, start: 4 }
       - name: rule
@@ -303,7 +303,7 @@ stops:
     subject: [podToPlace]
     says:
       en: Each node takes one copy. The fourth stays Pending, although there is room.
-      zh-CN: 每个节点分到一个副本。资源虽然还够，第四个却一直 Pending。
+      zh-CN: 每个节点分到一个副本。资源虽然还够，第四个副本却一直处于 Pending。
     goal:
       objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: anti-affinity } }, count: 1 }
     measures:
@@ -311,15 +311,15 @@ stops:
       waiting: { output: 'kubectl get deployment site -o jsonpath={.status.unavailableReplicas}' }
     results:
       - seen: { waiting: { min: 1 } }
-        says: { en: 'Each node takes one, which leaves $SEEN(waiting|pod|pods) Pending.', zh-CN: 每个节点分到一个，剩下 $SEEN(waiting) 个一直 Pending。 }
+        says: { en: 'Each node takes one, which leaves $SEEN(waiting|pod|pods) Pending.', zh-CN: 每个节点分到一个副本，剩下 $SEEN(waiting) 个一直处于 Pending。 }
       - seen: { ready: { min: 4 } }
-        says: { en: 'All $SEEN(ready) run, because a preference lets them share a node.', zh-CN: $SEEN(ready) 个都在运行，因为偏好规则允许它们挤一挤。 }
+        says: { en: 'All $SEEN(ready) run, because a preference lets them share a node.', zh-CN: $SEEN(ready) 个副本都在运行，因为偏好规则允许共用节点。 }
       - says: { en: 'Each of the $SEEN(ready) pods has a node of its own.', zh-CN: $SEEN(ready) 个 Pod 各占一个节点。 }
 
   - name: { en: Two wishes, zh-CN: 两个偏好 }
     text:
       en: Preferences can conflict. [Your site’s cache](#decision-pod) would like the SSD of [node-2](nodes//node-2), and the low price of [node-3](nodes//node-3). Each preference has a **weight** from 1 to 100. The best node gets full [points](#decision-score), and the others a share, so only the ratio of the weights matters.
-      zh-CN: 偏好之间可能互相冲突。[网站的缓存](#decision-pod)既想要 [node-2](nodes//node-2) 的 SSD，又想要 [node-3](nodes//node-3) 的低价。每条偏好有一个 1 到 100 的**权重**。最符合的节点得[满分](#decision-score)，其余按比例得分，所以起作用的只是权重之比。
+      zh-CN: 偏好之间可能互相冲突。[网站的缓存](#decision-pod)既想用带 SSD 的 [node-2](nodes//node-2)，又想用便宜的 [node-3](nodes//node-3)。每条偏好有一个 1 到 100 的**权重**。最符合的节点得[满分](#decision-score)，其余按比例得分，所以起作用的只是权重之比。
     keywords: [ weight, 权重 ]
     knobs:
       - { name: ssd, label: { en: The weight of an SSD, zh-CN: SSD 的权重 }, min: 10, max: 100, step: 10, start: 80 }
@@ -359,7 +359,7 @@ quiz:
   stop: 1
   ask:
     en: A Deployment’s pod requires the node label `disk=ssd`. Somebody removes that label from its node. What happens to the pod?
-    zh-CN: 某 Deployment 的 Pod 要求节点带有 `disk=ssd` 标签。有人把这个标签从它所在的节点上删了，Pod 会怎样？
+    zh-CN: 某 Deployment 的 Pod 要求节点带有 `disk=ssd` 标签。有人删除了 Pod 所在节点的这个标签，Pod 会怎样？
   options:
     - text:
         en: It keeps running there
@@ -379,6 +379,6 @@ quiz:
         zh-CN: 回到 Pending 状态
       because:
         en: A pod that has a node is never scheduled again.
-        zh-CN: 已经有节点的 Pod 不会再被调度。
+        zh-CN: 已分到节点的 Pod 不会再被调度。
 lesson: node-affinity
 docs: /docs/concepts/scheduling-eviction/assign-pod-node/

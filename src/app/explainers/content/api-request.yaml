@@ -6,7 +6,7 @@ wordings:
   zh-CN: [kube-apiserver 的作用, 认证、鉴权和准入控制的区别, 什么是准入控制器, spec 和 status 的区别, 资源对象的 YAML 由哪几部分组成, API 访问的安全机制]
 answer:
   en: It checks who is asking, whether they may, and whether the request makes sense, and then stores the result. The API server offers every object at a URL, as a REST API, and a write passes authentication, authorization and admission control, which may change or refuse it, before it reaches etcd. Other components carry it out afterwards.
-  zh-CN: 先查请求来自谁、有没有权限、内容是否合理，再把结果存下来。API 服务器提供 REST API，每个对象都有自己的 URL；写请求要通过身份认证、鉴权和准入控制，可能被修改或拒绝，最后才存入 etcd。真正的执行由其他组件随后完成。
+  zh-CN: 先检查请求来自谁、有没有权限、内容是否合理，再把结果存下来。API 服务器提供 REST API，每个对象都有自己的 URL；写请求要通过身份认证、鉴权和准入控制，可能被修改或拒绝，最后才存入 etcd。真正的执行由其他组件随后完成。
 
 cluster: { nodes: 1 }
 setup:
@@ -38,7 +38,7 @@ stops:
   - name: { en: Who are you?, zh-CN: 你是谁？ }
     text:
       en: Whoever controls this API controls the cluster, so a request must pass several checks. The first is **authentication**, in which a certificate or a token proves who is calling. We try to delete `web` with [a made-up token](#api-sender). [Authenticate](#api-phase-Authenticate) does not recognise it and answers [401 Unauthorized](#api-status), so the other checks never see the request.
-      zh-CN: 掌握了这个 API 就掌握了集群，所以请求要过好几关。第一关是**身份认证**：用证书或令牌证明你是谁。我们拿[一个编造的令牌](#api-sender)去删除 `web`。[认证](#api-phase-Authenticate)阶段认不出它，返回 [401 Unauthorized](#api-status)，请求根本到不了后面的关卡。
+      zh-CN: 掌握了这个 API 就掌握了集群，所以请求要过好几关。第一关是**身份认证**：用证书或令牌证明你是谁。我们拿[一个编造的令牌](#api-sender)去删除 `web`。[认证](#api-phase-Authenticate)阶段无法识别该令牌，返回 [401 Unauthorized](#api-status)，请求根本到不了后面的关卡。
     keywords: ['401', Unauthorized, You must be logged in to the server, 认证方式]
     do:
       - request: { method: DELETE, url: *web, token: made-up }
@@ -46,7 +46,7 @@ stops:
     subject: [apiStatus]
     says:
       en: The API server cannot tell who sent this token, and answers 401.
-      zh-CN: API 服务器认不出这个令牌属于谁，返回 401。
+      zh-CN: API 服务器无法识别这个令牌，返回 401。
     goal:
       - request: { method: DELETE, url: /deployments/web }
       - *unchanged
@@ -54,7 +54,7 @@ stops:
   - name: { en: May you do this?, zh-CN: 你有权限吗？ }
     text:
       en: Being known is not enough. **Authorization** looks for a rule that allows this user to do this to this kind of object. At first, `alice` has a role that only lets her read. She always passes [Authenticate](#api-phase-Authenticate), but at [Authorize](#api-phase-Authorize) it matters [which method](#api-sent-method) she uses.
-      zh-CN: 光有身份还不够。**鉴权**（授权）要查有没有规则允许这个用户对这类对象做这个操作。一开始，`alice` 只有一个只读角色。她总能通过[认证](#api-phase-Authenticate)，但能否通过[鉴权](#api-phase-Authorize)，就要看她用的是[哪种方法](#api-sent-method)。
+      zh-CN: 光有身份还不够。**鉴权**（授权）要查有没有规则允许这个用户对这类对象做这个操作。一开始，`alice` 只有一个只读角色。她总能通过[认证](#api-phase-Authenticate)，但能否通过[鉴权](#api-phase-Authorize)，就要看请求用的是[哪种方法](#api-sent-method)。
     keywords: ['403', authorisation, 授权]
     knobs:
       - name: method
@@ -71,7 +71,7 @@ stops:
     subject: [apiStatus]
     says:
       en: No rule lets alice delete a Deployment, so she gets 403 Forbidden.
-      zh-CN: 没有规则允许 alice 删除 Deployment，她得到 403 Forbidden。
+      zh-CN: 没有规则允许 alice 删除 Deployment，请求返回 403 Forbidden。
     goal:
       - output: { of: kubectl auth can-i delete deployments --as=alice, matches: ^no }
       - *unchanged
@@ -79,13 +79,13 @@ stops:
       allowed: { output: kubectl auth can-i $KNOB(method.verb) deployments --as=alice, match: ^(yes|no) }
     results:
       - seen: { allowed: 'no' }
-        says: { en: 'No rule lets alice $KNOB(method.verb) a Deployment, so she gets 403 Forbidden.', zh-CN: 没有规则允许 alice 对 Deployment 执行 $KNOB(method.verb)，她得到 403 Forbidden。 }
+        says: { en: 'No rule lets alice $KNOB(method.verb) a Deployment, so she gets 403 Forbidden.', zh-CN: 没有规则允许 alice 对 Deployment 执行 $KNOB(method.verb)，请求返回 403 Forbidden。 }
       - says: { en: 'A rule lets alice $KNOB(method.verb) a Deployment, so her request goes on.', zh-CN: 有规则允许 alice 对 Deployment 执行 $KNOB(method.verb)，请求得以继续。 }
 
   - name: { en: Is the object acceptable?, zh-CN: 对象合规吗？ }
     text:
       en: Even an administrator can ask for something wrong, so **admission** looks at [the content](#api-sent-body) of a write. Mutating plugins may first fill in fields. Then the fields are checked, and validating plugins enforce rules such as quotas. We send a bad request as the administrator. [Admit](#api-phase-Admit) refuses it, and nothing is stored.
-      zh-CN: 管理员也会提出错误的要求，所以**准入控制**要检查写请求的[内容](#api-sent-body)：先由变更型插件补充字段，再校验各个字段，最后由验证型插件执行配额等规则。我们以管理员身份发出一个有问题的请求，[准入](#api-phase-Admit)阶段拒绝了它，什么也没有存下。
+      zh-CN: 管理员也会提出错误的要求，所以**准入控制**要检查写请求的[内容](#api-sent-body)：先由变更型插件补充字段，再校验各个字段，最后由验证型插件执行配额等规则。我们以管理员身份发出一个有问题的请求，[准入](#api-phase-Admit)阶段将其拒绝，没有保存任何内容。
     keywords: [admission controller, mutating, validating, '422', Invalid value, 准入控制器]
     label: { en: A negative count, zh-CN: 副本数为负 }
     do:
@@ -103,14 +103,14 @@ stops:
         subject: [sentUrl]
         says:
           en: The object is valid, but an admission plugin finds that its namespace does not exist.
-          zh-CN: 对象本身合法，但准入插件发现它的命名空间不存在。
+          zh-CN: 对象本身合法，但准入插件发现指定的命名空间不存在。
         goal:
           objects: { kind: configmaps, namespace: nowhere, count: 0 }
 
   - name: { en: A request that succeeds, zh-CN: 一次成功的请求 }
     text:
       en: Finally we send a good request, for three pods instead of one. It passes every check, and [is stored](#api-phase-Store) in etcd, the cluster’s database. The API server answers at once, so [the spec](#json-spec) says 3 while [the status](#json-status) still says 1. Other components notice the change, and start the pods afterwards.
-      zh-CN: 最后发一个正确的请求，把 Pod 从一个增加到三个。它通过了所有检查，[存入](#api-phase-Store)集群的数据库 etcd。API 服务器随即响应，所以 [spec](#json-spec) 里已经是 3，[status](#json-status) 里却还是 1。其他组件发现变化之后，才会去启动 Pod。
+      zh-CN: 最后发一个正确的请求，把 Pod 从一个增加到三个。请求通过了所有检查，修改随即[存入](#api-phase-Store)集群的数据库 etcd。API 服务器这时就返回响应，所以 [spec](#json-spec) 里已经是 3，[status](#json-status) 里却还是 1。其他组件发现变化之后，才会去启动 Pod。
     poll:
       question: { en: We ask for three pods. When does the API server answer?, zh-CN: 增加到三个 Pod，API 服务器什么时候响应？ }
       options:
@@ -120,9 +120,9 @@ stops:
       right: 2
       whyNot:
         - en: The API server does not wait for the pods. Other components start them after it has answered.
-          zh-CN: API 服务器不会等 Pod 运行。它先响应，其他组件随后才去启动 Pod。
+          zh-CN: API 服务器不会等 Pod 运行，而是先返回响应，随后才由其他组件启动 Pod。
         - en: Other components create the pods and choose their nodes later. The API server does not wait for that.
-          zh-CN: 创建 Pod、挑选节点都是其他组件随后的工作，API 服务器不会等它们。
+          zh-CN: 创建 Pod、挑选节点都由其他组件随后完成，API 服务器不会等待。
     do:
       - request: { method: PATCH, url: *web, body: '{ "spec": { "replicas": 3 } }' }
     view: *api
@@ -143,14 +143,14 @@ quiz:
   stop: 4
   ask:
     en: Developers may create pods, but only with images from the company’s registry. Which stage can enforce the rule about images?
-    zh-CN: 开发人员可以创建 Pod，但只能用公司仓库里的镜像。哪个阶段能执行对镜像的限制？
+    zh-CN: 开发人员可以创建 Pod，但只能用公司仓库里的镜像。哪个阶段能落实这项镜像限制？
   options:
     - text: { en: Authorization, zh-CN: 鉴权 }
-      because: { en: 'It sees the user, the verb and the resource, but not the pod’s fields.', zh-CN: 它只看用户、操作和资源，不看 Pod 的字段。 }
+      because: { en: 'It sees the user, the verb and the resource, but not the pod’s fields.', zh-CN: 鉴权只看用户、操作和资源，不看 Pod 的字段。 }
     - text: { en: Admission, zh-CN: 准入 }
       right: true
       because: { en: Only this stage looks inside the object., zh-CN: 只有这个阶段会查看对象的内容。 }
     - text: { en: Authentication, zh-CN: 身份认证 }
-      because: { en: It only finds out who is calling., zh-CN: 它只确认请求来自谁。 }
+      because: { en: It only finds out who is calling., zh-CN: 认证只确认请求来自谁。 }
 lesson: api-as-http
 docs: /docs/concepts/security/controlling-access/

@@ -9,7 +9,7 @@ wordings:
   zh-CN: [HPA 的工作原理, Pod 如何自动扩容和缩容, HPA 的副本数计算公式, HPA 为什么显示 unknown, 负载降了为什么还不缩容]
 answer:
   en: It measures how busy the copies of a program are, and adds or removes some to keep that near a target. Every 15 seconds, the HorizontalPodAutoscaler (HPA) sets the replicas to the current number × the measured value ÷ the target, rounded up and within its bounds, usually with CPU use from metrics-server. By default it scales up promptly, but waits five minutes to scale down.
-  zh-CN: 它测量程序有多忙，再增减副本数，让忙碌程度接近目标。HorizontalPodAutoscaler（HPA）每 15 秒计算一次：期望副本数 = 当前副本数 × 测量值 ÷ 目标值，向上取整，且不超出设定的范围，最常用的指标是 metrics-server 提供的 CPU 用量。默认情况下扩容立即进行，缩容则要等五分钟。
+  zh-CN: 自动扩缩器测量程序有多忙，再增减副本数，让忙碌程度接近目标。HorizontalPodAutoscaler（HPA）每 15 秒计算一次：期望副本数 = 当前副本数 × 测量值 ÷ 目标值，向上取整，且不超出设定的范围。最常用的指标是 metrics-server 提供的 CPU 用量。默认情况下扩容立即进行，缩容则要等五分钟。
 
 cluster: { nodes: 2 }
 
@@ -76,14 +76,14 @@ stops:
       zh-CN: 一个服务器
     note:
       en: 'This server does some computing for every request. We run one replica behind a Service. Its CPU request is 500 millicores: the autoscaler will measure usage as a percentage of this number, and cannot work without it.'
-      zh-CN: 这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。其 CPU 请求值是 500m：自动扩缩器以这个数为基准计算利用率，没有它就无法工作。
+      zh-CN: 这个服务器每处理一个请求都要做一些计算。我们在 Service 后面运行一个副本。其 CPU 请求值是 500m：自动扩缩器以这个数为基准计算利用率，不设置就无法工作。
     do:
       - apply: busy-server.yaml
     view: &plain { name: cluster, layers: [cpu-use], without: [lanes] }
     subject: [pods/default/web-*]
     says:
       en: One pod stands behind the Service, and has nothing to do yet.
-      zh-CN: Service 后面只有一个 Pod，它暂时无事可做。
+      zh-CN: Service 后面只有一个 Pod，暂时处于空闲状态。
     goal:
       - objects: { kind: pods, count: 1, where: { 'status.conditions[type=Ready].status': 'True' } }
       - objects: { kind: service, name: web }
@@ -93,12 +93,12 @@ stops:
       zh-CN: 设定目标
     text:
       en: Your site is quiet at night and crowded at noon, so no fixed number of pods is right. We add [an autoscaler](#cluster-actor) that aims for 50% CPU. That is a share of the **CPU request**, the amount reserved for [each pod](pods/default/web-*), which we set to half a core. See what happens without one.
-      zh-CN: 你的网站夜里冷清，中午拥挤，副本数定成多少都不合适。所以我们加上[自动扩缩器](#cluster-actor)，目标是 50% 的 CPU 利用率。这个百分比的基准是 **CPU 请求值**，即为[每个 Pod](pods/default/web-*) 预留的量，我们设的是半个核。再看看不设会怎样。
+      zh-CN: 你的网站夜里冷清，中午拥挤，副本数定成多少都不合适。所以我们加上[自动扩缩器](#cluster-actor)，目标是 50% 的 CPU 利用率。这个百分比的基准是 **CPU 请求值**，即为[每个 Pod](pods/default/web-*) 预留的量，我们设的是半个核。再看看不设请求值会怎样。
     keywords: [HPA, FailedGetResourceMetric, missing request for cpu, unknown, 弹性伸缩, 水平伸缩]
     label: { en: With a CPU request, zh-CN: 有 CPU 请求值 }
     note:
       en: One pod stands behind a Service, and requests half a CPU. The HorizontalPodAutoscaler aims for an average of 50% of the request, with between one and eight replicas. metrics-server collects usage from the kubelets, and the autoscaler checks it every 15 seconds. The server is idle, so we stay at the minimum of one.
-      zh-CN: Service 后面有一个 Pod，请求了半个 CPU。HorizontalPodAutoscaler 的目标是平均利用率为请求值的 50%，副本数在 1 到 8 之间。metrics-server 从各个 kubelet 收集用量，自动扩缩器每 15 秒检查一次。服务器现在很空闲，所以保持最少的一个副本。
+      zh-CN: Service 后面有一个 Pod，请求了半个 CPU。HorizontalPodAutoscaler 的目标是平均利用率为请求值的 50%，副本数在 1 到 8 之间。metrics-server 从各个 kubelet 收集用量，自动扩缩器每 15 秒检查一次。服务器现在很空闲，所以副本数保持在下限 1。
     do:
       - apply: autoscaler.yaml
       - run: sleep 10
@@ -137,7 +137,7 @@ stops:
       zh-CN: 负载到来
     text:
       en: Now ten visitors arrive each second, and [the pod](pods/default/web-*) takes 100% of them and uses 120% of its CPU request. Yet [the autoscaler](#cluster-actor) still reads 0%. Its figures come from **metrics-server**, an add-on that collects them from the nodes at intervals, so scaling always lags behind a sudden peak. This add-on replaced Heapster, which was retired in Kubernetes 1.13.
-      zh-CN: 现在访客每秒访问十次，[这个 Pod](pods/default/web-*) 承担 100% 的流量，CPU 用到了请求值的 120%，[自动扩缩器](#cluster-actor)的读数却还是 0%。它的数据来自 **metrics-server**，这个插件每隔一段时间才从各节点采集一次，所以扩容总比突发的高峰慢一步。它的前身 Heapster 已在 Kubernetes 1.13 退役。
+      zh-CN: 现在访客每秒访问十次，[这个 Pod](pods/default/web-*) 承担 100% 的流量，CPU 用到了请求值的 120%，[自动扩缩器](#cluster-actor)的读数却还是 0%。读数来自 **metrics-server**，这个插件每隔一段时间才从各节点采集一次，所以扩容总比突发的高峰慢一步。该插件的前身 Heapster 已在 Kubernetes 1.13 退役。
     note:
       en: Visitors send ten requests a second to the Service. Our single server takes all of them, so its CPU use and the latency are high, and for the first seconds nothing scales. Autoscaling reacts to measurements, so it always lags behind a sudden peak.
       zh-CN: 访客每秒向 Service 发送十个请求，全部落在唯一的服务器上，CPU 用量和延迟都很高。最初几秒不会扩容：自动扩缩依据的是测量结果，所以总是落后于突发的高峰。
@@ -167,7 +167,7 @@ stops:
     subject: ['pods/default/$POD(web)']
     says:
       en: One pod takes all the traffic, at 120% CPU. The autoscaler has not measured that yet.
-      zh-CN: 一个 Pod 承担全部流量，CPU 用量达到 120%，而自动扩缩器还没有测到。
+      zh-CN: 一个 Pod 承担全部流量，CPU 用量达到 120%，而自动扩缩器还没拿到新读数。
     goal:
       - objects: { kind: pods, count: 1 }
       - objects: { kind: hpa, name: web, where: { 'status.currentMetrics[0].resource.current.averageUtilization': { max: 10 } } }
@@ -177,12 +177,12 @@ stops:
       zh-CN: 扩容
     text:
       en: When the reading arrives, the autoscaler works out how many pods would bring the average down to the target. [Its calculation](#cluster-actor) is pods × use ÷ target, rounded up, and never above `maxReplicas`. It writes that number into [the Deployment](deployments.apps/default/web), which gets [more pods](newPods). A reading within a tenth of the target changes nothing.
-      zh-CN: 新读数一到，自动扩缩器就计算：要几个 Pod 才能把利用率降到目标？[算式](#cluster-actor)是 Pod 数 × 利用率 ÷ 目标值，向上取整，且不超过 `maxReplicas`。它只把结果写进 [Deployment](deployments.apps/default/web)，由后者增加 [Pod](newPods)。读数偏离目标不超过一成时，则不做调整。
+      zh-CN: 新读数一到，自动扩缩器就计算：要几个 Pod 才能把利用率降到目标？[算式](#cluster-actor)是 Pod 数 × 利用率 ÷ 目标值，向上取整，且不超过 `maxReplicas`。自动扩缩器只把结果写进 [Deployment](deployments.apps/default/web)，由后者增加 [Pod](newPods)。读数偏离目标不超过一成时，则不做调整。
     keywords: [desiredReplicas, algorithm, maxReplicas, 算法]
     label: { en: Target 50%, zh-CN: 目标 50% }
     note:
       en: 'The rule is replicas times current usage, divided by the target, rounded up. The autoscaler only writes that number to the Deployment, and the usual controllers do the rest.'
-      zh-CN: 规则是：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余的由原有的控制器完成。
+      zh-CN: 规则是：副本数乘以当前利用率，除以目标值，再向上取整。自动扩缩器只把这个数字写进 Deployment，其余工作由原有的控制器完成。
     poll:
       question:
         en: The autoscaler’s 0% is about to become 120%. How far will it scale?
@@ -197,7 +197,7 @@ stops:
       right: 1
       whyNot:
         - en: Two pods would each be at 60%, which is still above the target of 50%.
-          zh-CN: 两个 Pod 分担的话，每个是 60%，仍然高于 50% 的目标。
+          zh-CN: 若由两个 Pod 分担，利用率各为 60%，仍然高于 50% 的目标。
         - en: Eight is only the upper limit. The autoscaler adds just enough pods to bring the average down to the target.
           zh-CN: 八个只是上限。只要平均值能降到目标，自动扩缩器就不会多加 Pod。
     until: launch
@@ -207,7 +207,7 @@ stops:
     subject: [ deployments.apps/default/web ]
     says:
       en: 1 pod × 120% ÷ 50% is 2.4, which the autoscaler rounds up to three pods.
-      zh-CN: 1 个 Pod × 120% ÷ 50% = 2.4，自动扩缩器向上取整，得到三个 Pod。
+      zh-CN: 1 个 Pod × 120% ÷ 50% = 2.4，自动扩缩器向上取整，即需要三个 Pod。
     goal:
       - objects: { kind: pods, count: 3 }
       - objects: { kind: hpa, name: web, where: { 'status.currentMetrics[0].resource.current.averageUtilization': 120 } }
@@ -222,7 +222,7 @@ stops:
         lines: 'averageUtilization: 80'
         says:
           en: 1 pod × 120% ÷ 80% is 1.5, so two pods. That is cheaper, but leaves less in reserve.
-          zh-CN: 1 个 Pod × 120% ÷ 80% = 1.5，得到两个 Pod。这样更省资源，但余量也更小。
+          zh-CN: 1 个 Pod × 120% ÷ 80% = 1.5，即需要两个 Pod。这样更省资源，但余量也更小。
         goal:
           - objects: { kind: pods, count: 2 }
           - objects: { kind: hpa, name: web, where: { 'status.currentMetrics[0].resource.current.averageUtilization': 120 } }
@@ -236,7 +236,7 @@ stops:
     keywords: [VPA, Cluster Autoscaler, horizontal, vertical, 垂直扩缩]
     note:
       en: As more pods share the requests, the average falls to about the target or below, as the chart below the machines shows.
-      zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，从机器下方的图表也能看出。
+      zh-CN: 分担请求的 Pod 多了，平均利用率降到目标值附近或以下，这从机器下方的图表中也能看出。
     play: [visitorsAnswered]
     view: *cluster
     cause: measure
@@ -272,7 +272,7 @@ stops:
       zh-CN: 高峰过后
     text:
       en: Finally the visitors leave. A short lull should not cost us pods that are needed again a moment later, so [the autoscaler](#lanes) goes by its highest result of the last five minutes, the **stabilisation window**. We let that time pass, and only then are we back at [one pod](pods/default/web-*), our `minReplicas`.
-      zh-CN: 最后，访客都走了。为避免负载刚回落就删掉马上又要用的 Pod，[自动扩缩器](#lanes)会取最近五分钟里最高的计算结果，这段时间叫**稳定窗口**。等它过去，才缩回[一个 Pod](pods/default/web-*)，也就是我们设的 `minReplicas`。
+      zh-CN: 最后，访客都走了。为避免负载刚回落就删掉马上又要用的 Pod，[自动扩缩器](#lanes)会取最近五分钟里最高的计算结果，这段时间叫**稳定窗口**。窗口期过后，才缩容到[一个 Pod](pods/default/web-*)，也就是我们设的 `minReplicas`。
     keywords: [stabilizationWindowSeconds, cooldown, flapping, 冷却时间]
     note:
       en: The visitors leave. The autoscaler uses its highest recommendation of the last five minutes, so that a short lull does not remove pods that are needed again a moment later. Watch the clock skip ahead. Then we are back at one replica. Scaling up is quick because overload hurts users, and scaling down is slow because waiting only costs money.
@@ -309,7 +309,7 @@ stops:
       zh-CN: 自己定负载
     text:
       en: Each visitor a second costs about 12% of one pod’s CPU request. A lower target keeps more in reserve, and costs more [pods](pods/default/web-*). A pod cannot use more than its CPU limit, so a large peak takes [several rounds](#lanes), and meanwhile requests may fail. Scaling on response time instead needs **custom metrics** from another add-on, which are not simulated here.
-      zh-CN: 每秒多一个访客，多用的 CPU 约为单个 Pod 请求值的 12%。目标定得越低，余量越大，需要的 [Pod](pods/default/web-*) 也越多。Pod 最多只能用到 CPU 限制值，所以流量大增时要[分几轮](#lanes)扩容，其间可能有请求失败。如果想按响应时间扩缩，就需要由其他插件提供**自定义指标**，这里没有模拟。
+      zh-CN: 每秒的访客每多一个，增加的 CPU 用量约为单个 Pod 请求值的 12%。目标定得越低，余量越大，需要的 [Pod](pods/default/web-*) 也越多。Pod 的 CPU 用量不能超过限制值，所以流量大增时要[分几轮](#lanes)扩容，其间可能有请求失败。如果想按响应时间扩缩，就需要由其他插件提供**自定义指标**，这里没有模拟。
     knobs:
       - { name: visitors, label: { en: Visitors a second, zh-CN: 每秒的访客数 }, min: 4, max: 24, step: 4, start: 16 }
       - { name: target, label: { en: CPU target, zh-CN: CPU 目标值 }, min: 30, max: 90, step: 10, unit: '%', start: 50 }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [如何用 kubeadm 部署集群, kubeadm init 做了什么, 节点如何加入集群, 新装的节点为什么是 NotReady, 安装前为什么要关闭 swap, minikube、kind 和 kubeadm 的区别, 如何搭建一个集群]
 answer:
   en: You install a few programs on each machine, make the first one the manager, and let the others join it. Each gets a container runtime, the kubelet and kubeadm; then come `kubeadm init` for the control plane, a network plugin, and `kubeadm join`. For learning, minikube and kind do all this on your own computer.
-  zh-CN: 先在每台机器上装好几个程序，让第一台负责管理，再让其他机器加入。要装的是容器运行时、kubelet 和 kubeadm，之后依次是用 `kubeadm init` 启动控制平面、安装网络插件、执行 `kubeadm join`。如果只是学习，minikube 和 kind 能在你的电脑上完成这些步骤。
+  zh-CN: 先在每台机器上装好几个程序，让第一台负责管理，再让其他机器加入。要装的是容器运行时、kubelet 和 kubeadm。装好后，先用 `kubeadm init` 启动控制平面，再安装网络插件，最后执行 `kubeadm join`。如果只是学习，minikube 和 kind 能在你的电脑上完成这些步骤。
 
 cluster:
   nodes: [{ name: cp-1 }, { name: node-1 }, { name: node-2 }]
@@ -35,7 +35,7 @@ stops:
   - name: { en: The first machine, zh-CN: 第一台机器 }
     text:
       en: On [cp-1](nodes//cp-1) we turn off swap, and run `kubeadm init`. It makes certificates, and writes four pod manifests into a folder that the kubelet watches. Such **static pods** need no API server, which is how [the control plane](#zone-control-plane) can start at all. cp-1 becomes the first node, but it is not Ready.
-      zh-CN: 我们在 [cp-1](nodes//cp-1) 上关闭 swap，运行 `kubeadm init`。它生成证书，再把四份 Pod 清单写进 kubelet 监视的目录。这种**静态 Pod** 不需要 API 服务器，[控制平面](#zone-control-plane)正是这样从无到有启动的。cp-1 成了第一个节点，但还没有就绪。
+      zh-CN: 我们在 [cp-1](nodes//cp-1) 上关闭 swap，运行 `kubeadm init`。这条命令会生成证书，再把四份 Pod 清单写进 kubelet 监视的目录。这种**静态 Pod** 不需要 API 服务器，[控制平面](#zone-control-plane)正是这样从无到有启动的。cp-1 成了第一个节点，但还没有就绪。
     keywords: [kubeadm init, static pod, /etc/kubernetes/manifests, 静态 Pod]
     poll:
       question: { en: There is no API server yet. What will start the first one?, zh-CN: 现在还没有 API 服务器，该由谁来启动它？ }
@@ -46,9 +46,9 @@ stops:
       right: 0
       whyNot:
         - en: The scheduler only chooses nodes for pods and starts nothing. It also needs a running API server.
-          zh-CN: 调度器只给 Pod 挑选节点，并不启动它们，而且它自己也离不开 API 服务器。
+          zh-CN: 调度器只给 Pod 挑选节点，并不启动 Pod，而且调度器本身也离不开 API 服务器。
         - en: A Deployment is created through the API server, so there cannot be one yet.
-          zh-CN: Deployment 要通过 API 服务器才能创建，所以这时还不可能有。
+          zh-CN: Deployment 要通过 API 服务器才能创建，所以这时还无法使用。
     do:
       - run: ssh cp-1 swapoff -a
       - run: ssh cp-1 kubeadm init --pod-network-cidr=10.244.0.0/16
@@ -59,7 +59,7 @@ stops:
     subject: [output]
     says:
       en: kubeadm wrote four files, and the kubelet started the control plane from them.
-      zh-CN: kubeadm 写下四个文件，kubelet 照着它们启动了控制平面。
+      zh-CN: kubeadm 写入四个文件，kubelet 据此启动了控制平面。
     goal:
       - objects: { kind: node, name: cp-1, where: { 'status.conditions[type=Ready].status': 'False' } }
       - ran: { command: manifests, output: { contains: kube-apiserver.yaml } }
@@ -67,7 +67,7 @@ stops:
   - name: { en: The pod network, zh-CN: Pod 网络 }
     text:
       en: Kubernetes leaves the pods’ addresses to a **network plugin**, and kubeadm installs none. Until there is one, the node is NotReady, and even the cluster’s DNS pods wait. We apply Flannel, after relaxing SELinux so that it may write its files. With [the plugin](cni/cp-1) in place, [cp-1](nodes//cp-1) reports that it is Ready.
-      zh-CN: Pod 的地址由**网络插件**分配，而 kubeadm 并不自带这种插件。装上之前，节点一直是 NotReady，连集群的 DNS Pod 也只能等着。我们先放宽 SELinux，好让插件写入自己的文件，再安装 Flannel。有了[插件](cni/cp-1)，[cp-1](nodes//cp-1) 随即上报自己已经就绪。
+      zh-CN: Pod 的地址由**网络插件**分配，而 kubeadm 并不自带这种插件。安装插件之前，节点一直是 NotReady，连集群的 DNS Pod 也只能等着。我们先放宽 SELinux，好让插件写入自己的文件，再安装 Flannel。有了[插件](cni/cp-1)，[cp-1](nodes//cp-1) 随即上报自己已经就绪。
     keywords: [cni plugin not initialized, NetworkPluginNotReady]
     do:
       - run: ssh cp-1 setenforce 0
@@ -127,7 +127,7 @@ stops:
     subject: [machine:node-2]
     says:
       en: With swap on, the kubelet does not start, so node-2 never becomes a node.
-      zh-CN: swap 开着，kubelet 无法启动，node-2 也就成不了节点。
+      zh-CN: swap 开着，kubelet 无法启动，node-2 也就无法注册为节点。
     goal:
       objects: { kind: nodes, count: 2 }
     measures:
@@ -137,10 +137,10 @@ stops:
       - seen: { status: null }
         says: { en: 'Swap stops the kubelet, so node-2 never registers.', zh-CN: swap 导致 kubelet 无法启动，node-2 始终没有注册。 }
       - seen: { status: NotReady }
-        says: { en: 'node-2 has joined, but SELinux stops the network plugin, so it is NotReady.', zh-CN: node-2 加入了，但网络插件被 SELinux 拦住，所以是 NotReady。 }
+        says: { en: 'node-2 has joined, but SELinux stops the network plugin, so it is NotReady.', zh-CN: node-2 加入了，但网络插件被 SELinux 拦住，所以节点处于 NotReady。 }
       - seen: { firewall: active }
         says: { en: 'node-2 is Ready, as it is the kubelet that calls cp-1. Traffic from other nodes still needs open ports.', zh-CN: node-2 就绪了，因为 kubelet 是主动向外连接的。要接收其他节点的流量，仍需开放端口。 }
-      - says: { en: 'node-2 is Ready, but has no firewall. In production, open only the ports that it needs.', zh-CN: node-2 就绪了，但没有了防火墙。生产环境应该只开放必要的端口。 }
+      - says: { en: 'node-2 is Ready, but has no firewall. In production, open only the ports that it needs.', zh-CN: node-2 就绪了，但失去了防火墙的保护。生产环境应该只开放必要的端口。 }
     turn:
       ask: { en: make node-2 Ready with only two of the steps., zh-CN: 只做其中两步，就让 node-2 就绪。 }
       seen: { status: Ready, firewall: active }
@@ -181,14 +181,14 @@ quiz:
   stop: 3
   ask:
     en: '`kubeadm init` and two joins have succeeded. kubectl lists three nodes, but all stay NotReady. What is most likely missing?'
-    zh-CN: '`kubeadm init` 和两次 join 都成功了，kubectl 能列出三个节点，但它们一直是 NotReady。最可能缺了什么？'
+    zh-CN: '`kubeadm init` 和两次 join 都成功了，kubectl 能列出三个节点，但节点一直处于 NotReady。最可能缺了什么？'
   options:
     - text: { en: A valid token for the workers, zh-CN: 工作节点的有效令牌 }
       because: { en: 'Without one, the workers would not be listed at all.', zh-CN: 没有令牌，工作节点根本不会出现在列表里。 }
     - text: { en: A network plugin, zh-CN: 网络插件 }
       right: true
-      because: { en: 'kubeadm installs none, and a node is not Ready without one.', zh-CN: kubeadm 不会安装它，而没有它节点就不会就绪。 }
+      because: { en: 'kubeadm installs none, and a node is not Ready without one.', zh-CN: kubeadm 不会安装网络插件，节点因此无法就绪。 }
     - text: { en: A running API server, zh-CN: 正在运行的 API 服务器 }
-      because: { en: It has just answered kubectl., zh-CN: 它刚刚还响应了 kubectl。 }
+      because: { en: It has just answered kubectl., zh-CN: API 服务器刚刚还响应了 kubectl。 }
 lesson: cluster-setup
 docs: /docs/setup/production-environment/tools/kubeadm/create-cluster-kubeadm/

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Kubernetes 的整体架构, Master 和 Node 上各有哪些组件, 核心组件及其作用, 什么是节点, kubelet 的作用, kube-controller-manager 的作用, API 服务器挂了会怎样, 集群、节点和 Pod 是什么关系]
 answer:
   en: Some parts decide what should run where, and the others run it. In the control plane, the API server takes all requests, etcd stores the state, the controller manager keeps the cluster as you asked, and the scheduler assigns pods to nodes. Each worker node has a kubelet that looks after its pods, a container runtime, and kube-proxy for Services.
-  zh-CN: 一部分负责决定什么在哪里运行，另一部分负责运行。控制平面负责决策：API 服务器是统一入口，etcd 保存状态，控制器管理器维持期望状态，调度器为 Pod 分配节点。工作节点负责运行 Pod，上面有管理 Pod 的 kubelet、容器运行时，以及实现 Service 的 kube-proxy。
+  zh-CN: 一部分组件决定程序在哪里运行，另一部分负责运行程序。控制平面负责决策：API 服务器是统一入口，etcd 保存状态，控制器管理器维持期望状态，调度器为 Pod 分配节点。工作节点负责运行 Pod，上面有管理 Pod 的 kubelet、容器运行时，以及实现 Service 的 kube-proxy。
 
 cluster: { nodes: 2 }
 setup:
@@ -17,7 +17,7 @@ stops:
   - name: { en: Two halves, zh-CN: 集群的两部分 }
     text:
       en: In a restaurant, some people take the orders and others cook. A cluster is split in the same way. [The worker nodes](nodes//*) run your containers, in small groups called **pods**, such as [these two](pods/default/web-*). The **control plane**, labelled “master” before Kubernetes 1.20, has [four main parts](#cluster-control-plane) that decide. Find them in the view. Then we will stop each, to see what it is for.
-      zh-CN: 餐馆里有人接单，有人做菜，集群也这样分工。[工作节点](nodes//*)负责干活，容器以 **Pod** 为单位在上面运行，比如[这两个](pods/default/web-*)。**控制平面**在 Kubernetes 1.20 之前叫 Master（主节点），它的[四个主要组件](#cluster-control-plane)负责决策。先在视图中找到它们，下面逐个停掉，看看各有什么用。
+      zh-CN: 餐馆里有人接单，有人做菜，集群也这样分工。[工作节点](nodes//*)负责干活，容器以 **Pod** 为单位在上面运行，比如[这两个](pods/default/web-*)。**控制平面**在 Kubernetes 1.20 之前叫 Master（主节点），它的[四个主要组件](#cluster-control-plane)负责决策。先在视图中找到它们，下面逐个停掉，看看各自的作用。
     keywords: [master, worker, minion, architecture, 架构]
     view: &cluster { name: cluster, layers: [control-plane], without: [lanes] }
     cause: schedule
@@ -31,7 +31,7 @@ stops:
   - name: { en: The controller manager, zh-CN: 控制器管理器 }
     text:
       en: Someone has to notice when the cluster differs from what you asked for. That is the job of **controllers**. The built-in ones run in [the controller manager](kube-controller-manager). We stop it and ask for three pods. [Our request](deployments.apps/default/web) is stored, but nobody creates the missing one. In a cloud, a separate cloud controller manager sets up load balancers.
-      zh-CN: 集群的现状与你的要求不符时，总得有谁发现并纠正。这是**控制器**的工作，内置的控制器运行在[控制器管理器](kube-controller-manager)里。我们停掉它，再把 Pod 增加到三个：[修改](deployments.apps/default/web)已保存，缺的 Pod 却没人创建。云上另有云控制器管理器，负责申请负载均衡器等。
+      zh-CN: 集群的现状与你的要求不符时，总得有谁发现并纠正。这是**控制器**的工作，内置的控制器运行在[控制器管理器](kube-controller-manager)里。我们停掉它，再把 Pod 增加到三个：[修改](deployments.apps/default/web)已保存，缺少的 Pod 却没人创建。云上另有云控制器管理器，负责申请负载均衡器等。
     keywords: [kube-controller-manager, cloud-controller-manager]
     do:
       - fault: { type: componentStop, component: kube-controller-manager }
@@ -41,7 +41,7 @@ stops:
     subject: [deployments.apps/default/web, kube-controller-manager]
     says:
       en: Three pods are wanted, but without the controllers only two exist.
-      zh-CN: 要的是三个 Pod，可没有控制器，就始终只有两个。
+      zh-CN: 期望有三个 Pod，但控制器停了，所以始终只有两个。
     goal:
       - objects: { kind: deployment, name: web, where: { spec.replicas: 3 } }
       - objects: { kind: pods, count: 2 }
@@ -49,7 +49,7 @@ stops:
   - name: { en: The scheduler, zh-CN: 调度器 }
     text:
       en: A new pod needs a node with room for it, and [the scheduler](kube-scheduler) chooses one. We stop the scheduler and let the controllers run again. Now [the third pod](newPods) is created, but it is only a record without a node. Its state is **Pending**, and it will wait for as long as it takes.
-      zh-CN: 新 Pod 需要一个装得下它的节点，这由[调度器](kube-scheduler)来挑选。我们停掉调度器，让控制器恢复工作。[第三个 Pod](newPods) 这回创建出来了，但还只是记录，没有分到节点。它的状态是 **Pending**，会一直等下去。
+      zh-CN: 新 Pod 需要一个资源足够的节点，节点由[调度器](kube-scheduler)来挑选。我们停掉调度器，让控制器恢复工作。[第三个 Pod](newPods) 这回创建出来了，但还只是记录，没有分到节点。它的状态是 **Pending**，会一直等下去。
     keywords: [kube-scheduler]
     do:
       - fault: { type: componentStop, component: kube-scheduler }
@@ -67,7 +67,7 @@ stops:
   - name: { en: kube-proxy, zh-CN: kube-proxy }
     text:
       en: Clients reach [the pods](pods/default/web-*) at one fixed address, that of a **Service**. On every node, [kube-proxy](#network-proxy-process) writes [the network rules](#network-rule) that lead from this address to the pods. We stop it on node-1 and bring the scheduler back. All three pods now run, but node-1 has rules only for the first two.
-      zh-CN: 客户端通过 **Service** 的固定地址来访问[这些 Pod](pods/default/web-*)。每个节点上的 [kube-proxy](#network-proxy-process) 负责写入[网络规则](#network-rule)，把请求转给各个 Pod。我们停掉 node-1 上的 kube-proxy，再恢复调度器。三个 Pod 都运行起来了，node-1 却只有最初两个的规则。
+      zh-CN: 客户端通过 **Service** 的固定地址来访问[这些 Pod](pods/default/web-*)。每个节点上的 [kube-proxy](#network-proxy-process) 负责写入[网络规则](#network-rule)，把请求转给各个 Pod。我们停掉 node-1 上的 kube-proxy，再恢复调度器。三个 Pod 都运行起来了，node-1 上却只有最初两个 Pod 的规则。
     do:
       - run: kubectl expose deployment web --port=80
       - fault: { type: componentStop, component: kube-proxy/node-1 }
@@ -85,7 +85,7 @@ stops:
   - name: { en: The kubelet and the runtime, zh-CN: kubelet 与容器运行时 }
     text:
       en: The control plane starts no container itself. Each node’s agent, the **kubelet**, has a **container runtime** such as containerd do that, and reports back. We stop the kubelet on [node-2](nodes//node-2). The runtime keeps the containers running, but the reports end. [Within a minute](#lanes), the node and its pods are marked as not ready. The kubelet calls the runtime over a local socket, in a protocol named **gRPC**. Like the parts of the control plane, it also has a health check of its own, an address that says whether it works.
-      zh-CN: 控制平面自己并不启动容器。每个节点上都有代理程序 **kubelet**，它让 containerd 这类**容器运行时**去启动容器，再上报状态。我们停掉 [node-2](nodes//node-2) 上的 kubelet：运行时里的容器照常运行，但上报中断了。[不到一分钟](#lanes)，节点和上面的 Pod 都被标为未就绪。kubelet 通过本机的套接字调用运行时，用的协议叫 **gRPC**。和控制平面各组件一样，kubelet 也提供健康检查地址，访问它就知道是否正常。
+      zh-CN: 控制平面自己并不启动容器。每个节点上都有代理程序 **kubelet**，它让 containerd 这类**容器运行时**去启动容器，再上报状态。我们停掉 [node-2](nodes//node-2) 上的 kubelet：容器照常运行，但状态上报中断了。[不到一分钟](#lanes)，节点和上面的 Pod 都被标为未就绪。kubelet 通过本机的套接字调用运行时，用的协议叫 **gRPC**。和控制平面各组件一样，kubelet 也提供健康检查地址，可以用来确认它是否正常。
     keywords: [kubelet, container runtime, node agent, 节点组件]
     do:
       - fault: { type: componentStart, component: kube-proxy/node-1 }
@@ -107,10 +107,10 @@ stops:
   - name: { en: The API server and etcd, zh-CN: API 服务器与 etcd }
     text:
       en: All parts, and your tool kubectl, cooperate through [the API server](kube-apiserver), which keeps everything in the database [etcd](etcd). With the kubelet back, we stop a part, and [ask for a fourth pod](#chapter-output). [The running pods](pods/default/web-*) need no control plane to answer. The API server speaks gRPC to etcd too, and both prove who they are with certificates.
-      zh-CN: 各组件和命令行工具 kubectl 都通过 [API 服务器](kube-apiserver)协作，后者把数据存进数据库 [etcd](etcd)。我们恢复 kubelet，然后停掉一个组件，再[加第四个 Pod](#chapter-output)。[已在运行的 Pod](pods/default/web-*) 不靠控制平面也能响应。API 服务器与 etcd 之间同样使用 gRPC，双方用证书证明身份。
+      zh-CN: 各组件和命令行工具 kubectl 都通过 [API 服务器](kube-apiserver)协作，后者把数据存进数据库 [etcd](etcd)。接下来先恢复 kubelet，再停掉一个组件，然后[添加第四个 Pod](#chapter-output)。[已在运行的 Pod](pods/default/web-*) 不靠控制平面也能响应请求。API 服务器与 etcd 之间同样使用 gRPC，双方用证书证明身份。
     aside:
       en: Some tutorials say that the API server hands requests on to the other parts by gRPC. In fact they watch it, over HTTP. gRPC is spoken between it and etcd, and between the kubelet and the runtime.
-      zh-CN: 有些教程说，API 服务器通过 gRPC 把请求转发给其他组件。其实是各个组件通过 HTTP 主动监听它。gRPC 用在 API 服务器与 etcd 之间，以及 kubelet 与容器运行时之间。
+      zh-CN: 有些教程说，API 服务器通过 gRPC 把请求转发给其他组件。其实是各个组件通过 HTTP 主动监视 API 服务器。gRPC 用在 API 服务器与 etcd 之间，以及 kubelet 与容器运行时之间。
     keywords: [kubectl, The connection to the server was refused]
     poll:
       question: { en: We stop the API server. What happens to the running pods?, zh-CN: 停掉 API 服务器，正在运行的 Pod 会怎样？ }
@@ -166,7 +166,7 @@ stops:
         says: { en: 'The fourth pod exists, but gets no node. $SEEN(failed|visit|visits) failed.', zh-CN: 第四个 Pod 有了，却分不到节点。失败的访问：$SEEN(failed) 次。 }
       - says: { en: 'Every part did its job, and $SEEN(ready) pods run.', zh-CN: 组件各司其职，$SEEN(ready) 个 Pod 都在运行。 }
     turn:
-      ask: { en: 'let the fourth pod be created, but never started.', zh-CN: 让第四个 Pod 创建出来，却永远启动不了。 }
+      ask: { en: 'let the fourth pod be created, but never started.', zh-CN: 让第四个 Pod 创建成功，却始终无法启动。 }
       seen: { pods: 4, ready: 3, failed: 0 }
       parts:
         pods: { en: '4 pods, now $SEEN(pods)', zh-CN: '4 个 Pod，现在 $SEEN(pods) 个' }

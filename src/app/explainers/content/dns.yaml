@@ -54,10 +54,10 @@ stops:
   - name: { en: A pod calls the site by name, zh-CN: Pod 按名字访问网站 }
     text:
       en: You call a friend by name, and your phone knows the number. Programs need the same, which is called **service discovery**. A colleague’s pod, [client](pods/default/client), knows only the name of [your site’s Service](services/default/site). Watch whom it asks first.
-      zh-CN: 给朋友打电话，你只管找名字，号码由手机记着。程序也需要这样，这叫做**服务发现**。同事的 Pod [client](pods/default/client) 只知道[你的网站的 Service](services/default/site) 叫什么名字。看看它先去问谁。
+      zh-CN: 给朋友打电话，你只管找名字，号码由手机记着。程序也需要这样，这叫做**服务发现**。同事的 Pod [client](pods/default/client) 只知道[你的网站的 Service](services/default/site) 叫什么名字。看看 client 先向谁查询。
     aside:
       en: The cluster’s DNS server is **CoreDNS**, which replaced kube-dns as the default in Kubernetes 1.13. Its own Service is still named `kube-dns`.
-      zh-CN: 集群的 DNS 服务器是 **CoreDNS**，从 Kubernetes 1.13 起取代 kube-dns 成为默认选择，不过它自己的 Service 仍然叫 `kube-dns`。
+      zh-CN: 集群的 DNS 服务器是 **CoreDNS**，从 Kubernetes 1.13 起取代 kube-dns 成为默认选择，不过对应的 Service 仍然叫 `kube-dns`。
     keywords: [CoreDNS, kube-dns, service discovery, 服务发现]
     do:
       - &byName
@@ -66,14 +66,14 @@ stops:
     subject: &dns [nameLookup]
     says:
       en: DNS turns the name into the Service’s address, and then the call goes there.
-      zh-CN: DNS 把名字换成 Service 的地址，请求再发往那里。
+      zh-CN: DNS 把名字解析为 Service 的地址，请求随后发往该地址。
     goal: &answered
       ran: { command: wget, output: { contains: Hello from my site } }
 
   - name: { en: The full name, zh-CN: 完整的名字 }
     text:
       en: Why was one word enough? Watch the name grow on its way to [DNS](#cluster-dns). The pod adds an ending, a **search domain**. Afterwards we print [the pod’s list of such endings](#chapter-output), which are tried in turn.
-      zh-CN: 为什么只写一个词就够了？看，发给 [DNS](#cluster-dns) 的名字变长了：Pod 给它补上了一个后缀，叫**搜索域**。查完之后，我们再看看 [Pod 里的后缀列表](#chapter-output)，解析时会依次尝试。
+      zh-CN: 为什么只写一个词就够了？看，发给 [DNS](#cluster-dns) 的名字变长了：Pod 在名字后面补上了一个后缀，叫**搜索域**。查完之后，我们再看看 [Pod 里的后缀列表](#chapter-output)，解析时会依次尝试这些后缀。
     keywords: [resolv.conf, FQDN, svc.cluster.local, 搜索域]
     do:
       - run: kubectl exec client -- sh -c 'nslookup site >/dev/null; grep search /etc/resolv.conf'
@@ -118,7 +118,7 @@ stops:
     play: [stream]
     says:
       en: A short name means the caller’s own namespace. guest must call site.default.
-      zh-CN: 短名字只在调用方自己的命名空间里找，guest 得写 site.default。
+      zh-CN: 短名字只在调用方所在的命名空间里查找，guest 得写 site.default。
     goal:
       ran: { command: wget, output: { contains: bad address } }
     measures:
@@ -141,7 +141,7 @@ stops:
   - name: { en: When DNS is down, zh-CN: DNS 停止工作时 }
     text:
       en: CoreDNS runs in ordinary pods, so it can fail. We scale it to zero, and [client](pods/default/client) calls your site again. Try the name and the address, which is a quick way to tell a DNS fault from a broken Service.
-      zh-CN: CoreDNS 运行在普通的 Pod 里，也会出故障。我们把它缩容到零，再让 [client](pods/default/client) 访问你的网站。名字和地址都试一下，就能很快分清是 DNS 的问题还是 Service 的问题。
+      zh-CN: CoreDNS 运行在普通的 Pod 里，也会出故障。我们把 CoreDNS 缩容到零，再让 [client](pods/default/client) 访问你的网站。名字和地址都试一下，就能很快分清是 DNS 的问题还是 Service 的问题。
     keywords: [Temporary failure in name resolution, 域名解析失败]
     poll:
       question: { en: We stop the cluster’s DNS. Which calls to the site fail?, zh-CN: 停掉集群的 DNS，哪些访问会失败？ }
@@ -152,7 +152,7 @@ stops:
       right: 2
       whyNot:
         - en: DNS only finds addresses, and carries no requests. A caller who has the address does not need it.
-          zh-CN: DNS 只负责查地址，不经手请求。已经知道地址的调用方用不着它。
+          zh-CN: DNS 只负责查地址，不经手请求。已经知道地址的调用方无需查询 DNS。
         - en: The site is healthy, but a caller who knows only its name has nobody to ask for the address.
           zh-CN: 网站虽然正常，只知道名字的调用方却查不到地址了。
     label: { en: by name, zh-CN: 用名字 }
@@ -166,7 +166,7 @@ stops:
     play: [stream]
     says:
       en: The call by name fails. The visitors, who use an address, notice nothing.
-      zh-CN: 用名字访问失败了。访客用的是地址，毫无察觉。
+      zh-CN: 用名字访问失败了。访客直接用地址访问，不受影响。
     goal:
       - ran: { command: wget, output: { contains: bad address } }
       - traffic: { service: site, failed: { max: 0 }, seconds: 60 }
@@ -190,7 +190,7 @@ stops:
       zh-CN: 恢复 CoreDNS 之后，再看一种不依赖 DNS 的老办法：容器启动时，会得到本命名空间各个 Service 的**环境变量**，如 `SITE_SERVICE_HOST`，运行期间不再更新。API 服务器的 Service `kubernetes` 比较特殊，它的变量在每个命名空间里都有。[原来的客户端](pods/default/client)比 Service 启动得早，所以没有 `site` 的变量，[新建的 Pod](pods/default/late) 才有。
     aside:
       en: Some tutorials say that DNS is not the recommended way to find a Service. It is the usual way, since the variables exist only for Services that are older than the pod. Some also say that the kubelet puts them into the machine’s environment. It gives them to each container at its start.
-      zh-CN: 有些教程说，不推荐用 DNS 做服务发现。其实 DNS 才是常规做法，因为只有比 Pod 先创建的 Service 才有环境变量。还有教程说，kubelet 把这些变量写进宿主机的环境。其实它是在每个容器启动时，把变量传给这个容器。
+      zh-CN: 有些教程说，不推荐用 DNS 做服务发现。其实 DNS 才是常规做法，因为只有比 Pod 先创建的 Service 才有环境变量。还有教程说，kubelet 把这些变量写进宿主机的环境。其实 kubelet 是在每个容器启动时，把变量传给这个容器。
     keywords: [SERVICE_HOST, 环境变量]
     do:
       - run: kubectl delete pod guest -n team
@@ -217,7 +217,7 @@ quiz:
   options:
     - text: { en: The one in test, zh-CN: test 里的那个 }
       right: true
-      because: { en: The first search domain adds the pod’s own namespace., zh-CN: 第一个搜索域补上的是 Pod 自己的命名空间。 }
+      because: { en: The first search domain adds the pod’s own namespace., zh-CN: 第一个搜索域补上的是 Pod 所在的命名空间。 }
     - text: { en: The one that was created first, zh-CN: 先创建的那一个 }
       because: { en: 'Their full names differ, so their age plays no part.', zh-CN: 两者的完整名字不同，与创建的先后无关。 }
     - text: { en: 'Either of them, at random', zh-CN: 随机连到其中一个 }

@@ -14,7 +14,7 @@ wordings:
     - 如何驱逐节点上的 Pod
 answer:
   en: You stop new work from going to the machine, and move its programs elsewhere before you switch it off. `kubectl drain` cordons the node and evicts its pods, whose controllers replace them, and a PodDisruptionBudget makes an eviction wait if too few would remain available. After the work, `kubectl uncordon` opens the node again.
-  zh-CN: 先停止给这台机器派新任务，把上面的程序挪到别处，然后才断电。`kubectl drain` 先封锁节点，再驱逐上面的 Pod，由各自的控制器补上；如果驱逐会让可用的 Pod 太少，干扰预算（PDB）会让它等待。维护结束后，用 `kubectl uncordon` 解除封锁。
+  zh-CN: 先停止给这台机器派新任务，把上面的程序挪到别处，然后才断电。`kubectl drain` 先封锁节点，再驱逐上面的 Pod，由各自的控制器重建；如果驱逐会让可用的 Pod 太少，干扰预算（PDB）会让驱逐暂缓。维护结束后，用 `kubectl uncordon` 解除封锁。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -75,7 +75,7 @@ stops:
   - name: { en: No new pods, zh-CN: 不再接收新 Pod }
     text:
       en: A machine needs a repair, but your site runs on it. If you just cut the power to [node-1](nodes//node-1), its pods would be missing for over five minutes. So first you **cordon** it, which closes it to new pods. Its pod keeps running. Watch where [a fourth replica](newPods) goes.
-      zh-CN: 一台机器要检修，可你的网站还在上面运行。直接给 [node-1](nodes//node-1) 断电的话，上面的 Pod 要过五分多钟才会被补上。所以先**封锁**（cordon）它：节点不再接收新 Pod，原有的照常运行。看看[第四个副本](newPods)去了哪里。
+      zh-CN: 一台机器要检修，可你的网站还在上面运行。直接给 [node-1](nodes//node-1) 断电的话，上面的 Pod 要过五分多钟才会被补上。所以先**封锁**（cordon）该节点，使其不再接收新 Pod，原有的 Pod 照常运行。看看[第四个副本](newPods)去了哪里。
     keywords: [ cordon, SchedulingDisabled, were unschedulable ]
     do:
       - run: kubectl cordon node-1
@@ -93,7 +93,7 @@ stops:
   - name: { en: Evict the pods, zh-CN: 驱逐 Pod }
     text:
       en: To **drain** a node is to cordon it and **evict** its pods, that is, to ask the API server to delete them gracefully. The Deployment creates [a replacement](newPods), and [node-1](nodes//node-1) is ready for the work. `--ignore-daemonsets` skips the pods that a DaemonSet runs on every node. A pod without a controller would be lost, so the drain demands `--force`.
-      zh-CN: '**腾空**（drain）就是封锁节点，再**驱逐**上面的 Pod，即请 API 服务器体面终止它们。Deployment 随即[补上一个](newPods)，[node-1](nodes//node-1) 就可以维护了。`--ignore-daemonsets` 跳过 DaemonSet 放在各节点的 Pod；没有控制器的 Pod 删了就没了，加 `--force` 才会驱逐。'
+      zh-CN: '**腾空**（drain）就是封锁节点，再**驱逐**上面的 Pod，即请 API 服务器体面终止这些 Pod。Deployment 随即[补上一个](newPods)，[node-1](nodes//node-1) 就可以维护了。`--ignore-daemonsets` 跳过 DaemonSet 放在各节点的 Pod；没有控制器的 Pod 删了就没了，要加 `--force` 才会被驱逐。'
     keywords: [ cannot delete DaemonSet-managed Pods ]
     do:
       - run: kubectl drain node-1 --ignore-daemonsets --timeout=30s
@@ -102,7 +102,7 @@ stops:
     subject: [ newPods ]
     says:
       en: The pod on node-1 is evicted, and its replacement runs on another node.
-      zh-CN: node-1 上的 Pod 被驱逐，顶替它的 Pod 在别的节点上运行。
+      zh-CN: node-1 上的 Pod 被驱逐，补建的 Pod 在别的节点上运行。
     goal:
       - objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-1 }, count: 0 }
       - objects: { kind: pods, selector: app=web, where: { spec.nodeName: { exists: true } }, count: 4 }
@@ -110,7 +110,7 @@ stops:
   - name: { en: Open the node again, zh-CN: 解除封锁 }
     text:
       en: When the work is done, you **uncordon** [the node](nodes//node-1), and it may take pods again. It stays empty for now, because the scheduler places only new pods and never moves running ones back. That suits us, as the next node’s pods will need somewhere to go.
-      zh-CN: 维护结束后**解除封锁**（uncordon），[节点](nodes//node-1)就又能接收 Pod 了。它暂时还空着，因为调度器只安排新 Pod，不会把运行中的搬回来。这样也好，下一个节点上的 Pod 正需要去处。
+      zh-CN: 维护结束后**解除封锁**（uncordon），[节点](nodes//node-1)就又能接收 Pod 了。节点暂时还空着，因为调度器只安排新 Pod，不会把运行中的 Pod 搬回来。这样也好，下一个节点上的 Pod 正需要去处。
     poll:
       question:
         en: We uncordon node-1. What happens to the pods?
@@ -122,7 +122,7 @@ stops:
       right: 0
       whyNot:
         - en: The evicted pod was deleted, and its replacement already runs on another node.
-          zh-CN: 被驱逐的 Pod 已经删除了，补上的那个正在别的节点上运行。
+          zh-CN: 被驱逐的 Pod 已经删除了，补建的 Pod 正在别的节点上运行。
         - en: The scheduler places only new pods. It does not move running ones to even out the nodes.
           zh-CN: 调度器只安排新 Pod，不会为了均匀而搬动运行中的 Pod。
     do:
@@ -139,7 +139,7 @@ stops:
   - name: { en: A budget sets the pace, zh-CN: 由预算控制节奏 }
     text:
       en: Draining [node-2](nodes//node-2) could evict two pods at once, and a new one needs six seconds to start. A **PodDisruptionBudget** says how many must stay available. The API server refuses any eviction that would break it, and the drain [tries again](#lanes) every five seconds, here for half a minute.
-      zh-CN: 腾空 [node-2](nodes//node-2) 可能同时驱逐两个 Pod，而新 Pod 启动要六秒。**干扰预算**（PodDisruptionBudget）规定至少要有几个保持可用：超出预算的驱逐，API 服务器一律拒绝，drain 则每五秒[重试](#lanes)一次，这里最多等半分钟。
+      zh-CN: 腾空 [node-2](nodes//node-2) 可能同时驱逐两个 Pod，而新 Pod 启动要六秒。**干扰预算**（PodDisruptionBudget）规定至少要有几个 Pod 保持可用：超出预算的驱逐，API 服务器一律拒绝，drain 则每五秒[重试](#lanes)一次，这里最多等半分钟。
     keywords: [ PDB, minAvailable, Cannot evict pod as it would violate the pod's disruption budget ]
     knobs:
       - { name: budget, label: { en: Pods that must stay available, zh-CN: 至少保持可用的 Pod 数 }, min: 1, max: 5, start: 3 }
@@ -159,7 +159,7 @@ stops:
     subject: [nodes//node-2]
     says:
       en: The second pod is evicted only after the first one’s replacement is ready.
-      zh-CN: 等补上的新 Pod 就绪之后，第二个才被驱逐。
+      zh-CN: 等补上的新 Pod 就绪之后，第二个 Pod 才被驱逐。
     goal:
       - objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-2 }, count: 0 }
       - ran: { command: drain, exitCode: 0, output: { contains: disruption budget } }
@@ -170,7 +170,7 @@ stops:
       replicas: { output: 'kubectl get deployment web -o jsonpath={.spec.replicas}' }
     results:
       - seen: { drained: null }
-        says: { en: 'The budget can spare none of the $SEEN(replicas) pods, so the drain times out.', zh-CN: $SEEN(replicas) 个 Pod 一个也不许少，drain 最终超时。 }
+        says: { en: 'The budget can spare none of the $SEEN(replicas) pods, so the drain times out.', zh-CN: 预算要求保留全部 $SEEN(replicas) 个 Pod，drain 最终超时。 }
       - says: { en: 'Both pods were replaced in $SEEN(took) s, and at least $SEEN(least) were always ready.', zh-CN: 两个 Pod 在 $SEEN(took) 秒内换完，其间至少有 $SEEN(least) 个就绪。 }
     turn:
       ask: { en: 'finish the drain with four pods always ready, and as few replicas as possible.', zh-CN: 完成腾空，始终保持四个 Pod 就绪，副本数越少越好。 }
@@ -185,14 +185,14 @@ quiz:
   stop: 4
   ask:
     en: 'Three pods have a budget of `minAvailable: 3`. Which of these does it prevent?'
-    zh-CN: '三个 Pod 设置了 `minAvailable: 3` 的干扰预算。它能阻止哪种情况？'
+    zh-CN: '三个 Pod 设置了 `minAvailable: 3` 的干扰预算。该预算能阻止哪种情况？'
   options:
     - text:
         en: Losing a pod when a node fails
         zh-CN: 节点故障导致 Pod 丢失
       because:
         en: A failing node asks nobody.
-        zh-CN: 节点故障不会征求谁的同意。
+        zh-CN: 节点故障不受干扰预算的约束。
     - text:
         en: Deleting a pod with kubectl delete
         zh-CN: 用 kubectl delete 删除 Pod
@@ -205,6 +205,6 @@ quiz:
       right: true
       because:
         en: A drain uses the eviction API, which checks the budget.
-        zh-CN: drain 调用的是驱逐 API，它会检查预算。
+        zh-CN: drain 调用的是驱逐 API，该 API 会检查预算。
 lesson: maintenance
 docs: /docs/tasks/administer-cluster/safely-drain-node/

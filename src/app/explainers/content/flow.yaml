@@ -43,7 +43,7 @@ stops:
       zh-CN: 一个空集群
     note:
       en: 'Point out the two halves of the view. The control plane decides: the API server, etcd, the controller manager and the scheduler. The three worker nodes run containers, and each has a kubelet. None of our pods exists yet. We will ask for three copies of a site and follow that request through every component.'
-      zh-CN: 先指出视图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求把一个网站运行三份，看这个请求如何经过每个组件。
+      zh-CN: 先指出视图的左右两部分。控制平面负责决策，包括 API 服务器、etcd、控制器管理器和调度器。三个工作节点负责运行容器，每个节点上都有 kubelet。现在还没有我们的 Pod。接下来我们要求运行网站的三个副本，看这个请求如何经过每个组件。
     deeper: true
     play: all
     view: { name: flow }
@@ -60,17 +60,17 @@ stops:
       zh-CN: 保存期望状态
     text:
       en: Your site should come back by itself. So [you](kubectl) send a Deployment, which asks for three copies, or **replicas**. What you ask for is the **desired state**.
-      zh-CN: 网站应该能自己恢复。所以这次[你](kubectl)提交一个 Deployment，要求运行三份，也就是三个**副本**。你提出的要求叫**期望状态**。
+      zh-CN: 网站应该能自动恢复。所以这次[你](kubectl)提交一个 Deployment，要求运行三份，也就是三个**副本**。你提出的要求叫**期望状态**。
     aside:
       en: There are three checks. The API server **authenticates** you (who are you?), **authorizes** you (may you do this?) and **admits** the request (is it acceptable?). The database is **etcd**, and each record in it is an **object**.
       zh-CN: 检查共有三关：**认证**（你是谁）、**鉴权**（有没有权限）和**准入**（请求是否合规）。所用的数据库叫 **etcd**，其中每条记录称为一个**对象**。
     note:
       en: 'The manifest says what we want, not how to get there: three replicas of one pod. kubectl sends it to the API server, which checks it and stores it as the desired state. That is all that apply does. There is a Deployment now, but not a single pod.'
-      zh-CN: 清单只描述想要什么，不描述怎么做：同一个 Pod 要三个副本。kubectl 把它发给 API 服务器，后者检查之后把它存为期望状态。apply 做的事到此为止：Deployment 已经存在，但还没有任何 Pod。
+      zh-CN: 清单只描述想要什么，不描述怎么做：同一个 Pod 要有三个副本。kubectl 把清单发给 API 服务器，后者检查之后将其存为期望状态。apply 做的事到此为止：Deployment 已经存在，但还没有任何 Pod。
     poll:
       question:
         en: A Deployment asks for three pods. What is stored first?
-        zh-CN: Deployment 要三个 Pod，最先存下来的是什么？
+        zh-CN: Deployment 要求三个 Pod，最先存下来的是什么？
       options:
         - en: Only the three pods
           zh-CN: 只有那三个 Pod
@@ -109,7 +109,7 @@ stops:
       zh-CN: '**控制器**负责[对比](kube-controller-manager)期望状态和实际情况。其中一个控制器为 Deployment 创建 **ReplicaSet**，用来[维持 Pod 的数量](#stored-ReplicaSet-*)。'
     aside:
       en: Controllers do not ask again and again. They **watch** the API server, which tells them of each change. The built-in controllers run together in one program, the **controller manager**.
-      zh-CN: 控制器并不反复询问，而是**监视** API 服务器，一有变化就会收到通知。内置的控制器同在一个程序里运行，叫**控制器管理器**。
+      zh-CN: 控制器并不反复询问，而是**监视** API 服务器，一有变化就会收到通知。内置的控制器都在同一个程序里运行，这个程序叫**控制器管理器**。
     note:
       en: 'Controllers watch the API server and compare what is wanted with what exists. The Deployment controller creates a ReplicaSet, and the ReplicaSet controller creates three pods. Look inside the database: so far the pods are only records. They are Pending, and no container is running anywhere.'
       zh-CN: 控制器监视 API 服务器，比较期望状态和实际状态。Deployment 控制器创建 ReplicaSet，ReplicaSet 控制器再创建三个 Pod。看看数据库内部：这些 Pod 只是记录，处于 Pending，还没有任何容器在运行。
@@ -128,13 +128,13 @@ stops:
       zh-CN: 轮到调度器
     text:
       en: Each pod needs a node. [The scheduler](kube-scheduler) compares [the nodes](nodes//*), for one pod at a time.
-      zh-CN: 每个 Pod 都需要一个节点。[调度器](kube-scheduler)逐个为它们比较[各个节点](nodes//*)。
+      zh-CN: 每个 Pod 都需要一个节点。[调度器](kube-scheduler)依次为每个 Pod 比较[各个节点](nodes//*)。
     aside:
       en: The scheduler first leaves out the nodes without room, which is **filtering**. Then comes **scoring**.
-      zh-CN: 调度器先排除放不下的节点，这叫**过滤**（预选）；再给剩下的**打分**（优选）。
+      zh-CN: 调度器先排除放不下的节点，这叫**过滤**（预选）；再给剩下的节点**打分**（优选）。
     note:
       en: The scheduler watches for pods without a node. It filters out nodes that cannot hold the pod, and scores the rest.
-      zh-CN: 调度器关注还没有节点的 Pod：先过滤掉放不下的节点，再给剩下的打分。
+      zh-CN: 调度器关注还没分到节点的 Pod：先过滤掉放不下的节点，再给其余节点打分。
     poll:
       question:
         en: How does Kubernetes pick a node for each pod?
@@ -167,18 +167,18 @@ stops:
       zh-CN: 绑定
     text:
       en: The scheduler never contacts a node. It sends its choice to [the API server](kube-apiserver), which writes it into [each pod’s record](#stored-Pod-*). This is the scheduler’s **binding**. Each node has [an agent](kubelet/*), the **kubelet**. It watches for pods that are bound to its node, and so learns of its new work.
-      zh-CN: 调度器从不直接联系节点。它把结果交给 [API 服务器](kube-apiserver)，写进[各个 Pod 的记录](#stored-Pod-*)，这一步叫作**绑定**。每个节点上都有[一个代理程序](kubelet/*)，叫 **kubelet**。它监视着绑定到本节点的 Pod，因此马上知道来了新任务。
+      zh-CN: 调度器从不直接联系节点，而是把结果交给 [API 服务器](kube-apiserver)，写进[各个 Pod 的记录](#stored-Pod-*)，这一步叫作**绑定**。每个节点上都有[一个代理程序](kubelet/*)，叫 **kubelet**。kubelet 监视着绑定到本节点的 Pod，因此能立即发现新任务。
     deeper: true
     note:
       en: The scheduler sends its choice to the API server as a binding. It prefers to spread replicas, so each node gets one. The scheduler never talks to a node, and nothing runs yet.
-      zh-CN: 调度器把结果以 Binding 的形式提交给 API 服务器。它倾向于分散副本，所以每个节点各得一个。调度器从不直接联系节点，此时仍没有容器在运行。
+      zh-CN: 调度器把结果以 Binding 的形式提交给 API 服务器。调度时会尽量分散副本，所以每个节点分到一个。调度器从不直接联系节点，此时仍没有容器在运行。
     until: bind
     unnamed: [kube-apiserver, cni, csi-node]
     play: all
     subject: [etcd]
     says:
       en: The API server stores each pod’s node in etcd, and informs that node’s kubelet.
-      zh-CN: API 服务器把每个 Pod 的节点存入 etcd，并通知该节点的 kubelet。
+      zh-CN: API 服务器把每个 Pod 分到的节点存入 etcd，并通知该节点的 kubelet。
     goal:
       - objects: { kind: pods, count: 3, where: { spec.nodeName: { exists: true } } }
       - objects: { kind: pods, count: 0, where: { 'status.conditions[type=Ready].status': 'True' } }
@@ -188,7 +188,7 @@ stops:
       zh-CN: 节点内部
     text:
       en: The kubelet has three helpers, each with a standard interface. [The container runtime](container-runtime/*) (**CRI**) first makes a **sandbox**, the space that the pod’s containers will share. [The network plugin](cni/*) (**CNI**) gives it [an IP address](#sandbox-address). [The storage plugin](csi-node/*) (**CSI**) would have added a disk, but this pod needs none.
-      zh-CN: kubelet 有三个帮手，各用一种标准接口。[容器运行时](container-runtime/*)（**CRI**）先建好**沙箱**，也就是 Pod 内各容器共用的空间。[网络插件](cni/*)（**CNI**）给它分配 [IP 地址](#sandbox-address)。[存储插件](csi-node/*)（**CSI**）负责准备磁盘，不过这个 Pod 用不着。
+      zh-CN: kubelet 有三个帮手，各用一种标准接口。[容器运行时](container-runtime/*)（**CRI**）先建好**沙箱**，也就是 Pod 内各容器共用的空间。[网络插件](cni/*)（**CNI**）为沙箱分配 [IP 地址](#sandbox-address)。[存储插件](csi-node/*)（**CSI**）负责准备磁盘，不过这个 Pod 用不着。
     deeper: true
     keywords: [CRI, container runtime, containerd, 容器运行时]
     note:
@@ -209,10 +209,10 @@ stops:
       zh-CN: 启动容器
     text:
       en: 'Next, [the API server](kube-apiserver) will tell each chosen node’s kubelet. To start [a container](#sandbox-container), that needs its image, and a **sandbox**: the pod’s shell, with an IP address.'
-      zh-CN: 接下来，[API 服务器](kube-apiserver)会通知被选中节点的 kubelet。启动[容器](#sandbox-container)需要镜像，还需要**沙箱**，也就是带着 IP 地址的 Pod 外壳。
+      zh-CN: 接下来，[API 服务器](kube-apiserver)会通知所选节点上的 kubelet。启动[容器](#sandbox-container)需要镜像，还需要**沙箱**，也就是带着 IP 地址的 Pod 外壳。
     aside:
       en: The kubelet leaves this work to the container runtime, which pulls the image and starts the container in the pod’s sandbox.
-      zh-CN: kubelet 把这些活交给容器运行时，由它拉取镜像，并在 Pod 的沙箱里启动容器。
+      zh-CN: kubelet 把这些工作交给容器运行时，由后者拉取镜像，并在 Pod 的沙箱里启动容器。
     note:
       en: Each node’s kubelet starts the pods that were given to its node, and reports back.
       zh-CN: 各节点的 kubelet 启动分给本节点的 Pod，再上报状态。
@@ -252,7 +252,7 @@ stops:
     label: { en: All running, zh-CN: 全部正常 }
     note:
       en: 'Scaling changes one field, and the same chain runs again. Let the class name each component before it lights up. The controller acts only on the difference: it creates two pods and leaves the other three alone.'
-      zh-CN: 扩容只修改一个字段，同一条链路会再走一遍。可以让学生在每个组件亮起之前说出它的名字。控制器只处理差额：新建两个 Pod，原来的三个保持不动。
+      zh-CN: 扩容只修改一个字段，同一条链路会再走一遍。可以让学生在每个组件亮起之前说出其名称。控制器只处理差额：新建两个 Pod，原来的三个保持不动。
     do:
       - run: kubectl scale deployment site --replicas=5
     unnamed: [kube-apiserver]
@@ -281,7 +281,7 @@ stops:
         subject: [etcd]
         says:
           en: The Deployment asks for five, but nobody creates the two pods.
-          zh-CN: Deployment 已经要求五个，却没人创建新增的两个 Pod。
+          zh-CN: Deployment 已要求五个副本，却没人创建新增的两个 Pod。
         goal:
           - objects: { kind: deployment, name: site, where: { spec.replicas: 5 } }
           - objects: { kind: pods, count: 3 }
@@ -309,10 +309,10 @@ quiz:
     zh-CN: kubelet 是怎么知道自己要运行一个新 Pod 的？
   options:
     - text: { en: The scheduler sends it the pod, zh-CN: 调度器把 Pod 直接发给它 }
-      because: { en: The scheduler never talks to a node. It only records its choice., zh-CN: 调度器从不联系节点，它只负责记下自己的选择。 }
+      because: { en: The scheduler never talks to a node. It only records its choice., zh-CN: 调度器从不联系节点，只负责记下自己的选择。 }
     - text: { en: It watches the API server, zh-CN: 它在监视 API 服务器 }
       right: true
-      because: { en: It is told of every pod whose `nodeName` is its own node., zh-CN: 只要某个 Pod 的 `nodeName` 是本节点，它就会收到通知。 }
+      because: { en: It is told of every pod whose `nodeName` is its own node., zh-CN: 只要某个 Pod 的 `nodeName` 是本节点，kubelet 就会收到通知。 }
     - text: { en: It reads the pod from etcd, zh-CN: 它从 etcd 里读到了 Pod }
       because: { en: Only the API server talks to etcd., zh-CN: 只有 API 服务器会访问 etcd。 }
 lesson: site-deployment

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [什么是 Helm，它有什么优势, Chart 和 Release 是什么关系, Helm 如何升级和回滚, helm upgrade 后之前的值为什么丢了, Kubernetes 的包管理工具]
 answer:
   en: It is a package manager, which installs, upgrades and removes a whole application with one command. Helm fills the templates of a package, called a chart, with your values, and sends the resulting objects to the cluster. Each installation is a release, whose numbered revisions let you upgrade or roll back all its objects together.
-  zh-CN: 它是包管理工具，一条命令就能安装、升级或卸载整个应用。Helm 的软件包叫 Chart，它把你给的值填进其中的模板，再把生成的对象提交给集群。每安装一次就得到一个 Release，每次变更都记为一个修订版本，所以整套对象可以一起升级、一起回滚。
+  zh-CN: Helm 是包管理工具，一条命令就能安装、升级或卸载整个应用。它的软件包叫 Chart。Helm 把你给的值填进 Chart 的模板，再把生成的对象提交给集群。每安装一次就得到一个 Release，每次变更都记为一个修订版本，所以整套对象可以一起升级、一起回滚。
 
 cluster:
   nodes: 2
@@ -45,7 +45,7 @@ stops:
   - name: { en: A value becomes a field, zh-CN: 把值填进模板 }
     text:
       en: You install one application for testing and again for customers, and the two copies of its YAML soon drift apart. A **chart** packages that YAML once, as [templates](#release-template) with gaps, and default **values** to fill them. Watch us install a small one. Helm puts [each value](#release-values) in its place, and sends [an ordinary Deployment](#release-object).
-      zh-CN: 同一个应用，测试装一套，上线再装一套，两份 YAML 很快就对不上了。**Chart** 把 YAML 写成留有空位的[模板](#release-template)，再附上用来填空的默认**值**。看，我们安装一个自己写的小 Chart：Helm 把[每个值](#release-values)填进去，提交给集群的是[一个普通的 Deployment](#release-object)。
+      zh-CN: 同一个应用，测试环境装一套，生产环境再装一套，两份 YAML 很快就对不上了。**Chart** 把 YAML 写成留有空位的[模板](#release-template)，再附上用来填空的默认**值**。看，我们安装一个自己写的小 Chart：Helm 把[每个值](#release-values)填进去，提交给集群的是[一个普通的 Deployment](#release-object)。
     keywords: [chart, values.yaml, helm install, template, 模板渲染]
     do:
       - run: helm install shop ./web
@@ -60,7 +60,7 @@ stops:
   - name: { en: An upgrade, zh-CN: 升级 }
     text:
       en: An installed chart is a **release**, and ours is called `shop`. To get more pods, we upgrade it with [a value of our own](#release-values). If a default has the same name, ours overrides it, and the unchanged template carries it into [the Deployment](#release-object). Helm records each change as a numbered **revision** in [the history](#release-history).
-      zh-CN: 装好的一份 Chart 叫做 **Release**，我们这个名叫 `shop`。想要更多 Pod，就在升级时给出[自己的值](#release-values)。它会覆盖同名的默认值，不用改模板就能填进 [Deployment](#release-object)。每次变更，Helm 都在[历史](#release-history)里记下一个带编号的**修订版本**。
+      zh-CN: 装好的一份 Chart 叫做 **Release**，这里的 Release 名叫 `shop`。想要更多 Pod，就在升级时给出[自己的值](#release-values)。这个值会覆盖同名的默认值，不用改模板就能填进 [Deployment](#release-object)。每次变更，Helm 都在[历史](#release-history)里记下一个带编号的**修订版本**。
     keywords: [helm upgrade, release, --set]
     knobs:
       - { name: key, label: { en: The value’s name, zh-CN: 值的名字 }, options: [replicas, replicaCount], start: replicas }
@@ -79,12 +79,12 @@ stops:
     results:
       - seen: { pods: $KNOB(count) }
         says: { en: 'Revision 2 runs $SEEN(pods|pod|pods).', zh-CN: 修订版本 2 运行着 $SEEN(pods) 个 Pod。 }
-      - says: { en: 'Helm accepts $KNOB(key), but no template reads it, so the shop still has $SEEN(pods|pod|pods).', zh-CN: Helm 接受了 $KNOB(key)，但没有模板用到它，所以仍然只有 $SEEN(pods) 个 Pod。 }
+      - says: { en: 'Helm accepts $KNOB(key), but no template reads it, so the shop still has $SEEN(pods|pod|pods).', zh-CN: Helm 接受了 $KNOB(key)，但模板没有用到这个值，所以仍然只有 $SEEN(pods) 个 Pod。 }
 
   - name: { en: The earlier values, zh-CN: 之前的值还在吗 }
     text:
       en: Next we set only a new image. An upgrade that is given any value starts again from the chart’s defaults, unless you ask it to reuse the earlier ones. See what [revision 3](#revision-3) has changed. To be safe, teams keep all [their values](#release-values) in a file, and pass it with `-f` every time.
-      zh-CN: 接下来只指定新镜像。升级时只要给了值，Helm 就从 Chart 的默认值重新算起，除非你要求沿用上次的。看看[修订版本 3](#revision-3) 改了什么。保险起见，实际工作中会把[所有的值](#release-values)写进文件，每次都用 `-f` 传入。
+      zh-CN: 接下来只指定新镜像。升级时只要给了值，Helm 就从 Chart 的默认值重新算起，除非你要求沿用上次的值。看看[修订版本 3](#revision-3) 改了什么。保险起见，实际工作中会把[所有的值](#release-values)写进文件，每次都用 `-f` 传入。
     keywords: [--reuse-values]
     label: { en: Without --reuse-values, zh-CN: 不加 --reuse-values }
     poll:
@@ -98,7 +98,7 @@ stops:
         - en: An upgrade that sets any value drops the values that you set earlier, unless you ask Helm to reuse them.
           zh-CN: 升级时只要给了值，之前设的值就不再保留，除非你要求 Helm 沿用。
         - en: An upgrade changes the existing Deployment. It does not install a second one beside it.
-          zh-CN: 升级修改的是现有的 Deployment，不会在旁边再装一个。
+          zh-CN: 升级修改的是现有的 Deployment，不会另外再装一个。
     do:
       - run: helm upgrade shop ./web --set image=nginx:1.28
     view: *release
@@ -122,7 +122,7 @@ stops:
   - name: { en: A rollback, zh-CN: 回滚 }
     text:
       en: To undo the upgrade that lost two pods, we roll back to revision 2. Helm sends [the objects](#release-object) that it saved then, so the three replicas and the old image return together. The history keeps the last ten revisions by default, and the rollback becomes [revision 4](#revision-4). It restores only objects, and never the data that an application has written.
-      zh-CN: 为了撤销那次少了两个 Pod 的升级，我们回滚到修订版本 2。Helm 重新提交当时保存的[对象](#release-object)，三个副本和旧镜像一起恢复。历史默认保留最近十条，这次回滚记为[修订版本 4](#revision-4)。注意，恢复的只是对象，不包括应用写下的数据。
+      zh-CN: 为了撤销那次导致少了两个 Pod 的升级，我们回滚到修订版本 2。Helm 重新提交当时保存的[对象](#release-object)，三个副本和旧镜像一起恢复。历史默认保留最近十条，这次回滚记为[修订版本 4](#revision-4)。注意，恢复的只是对象，不包括应用写入的数据。
     keywords: [helm rollback, helm history]
     do:
       - run: helm rollback shop 2
@@ -160,14 +160,14 @@ quiz:
   stop: 5
   ask:
     en: You install a chart with a Deployment in a remote cluster, and switch off your laptop. That night one of its pods is deleted. What replaces it?
-    zh-CN: 你在远程集群装好一个带 Deployment 的 Chart，就合上了电脑。夜里它的一个 Pod 被删了，谁来补上？
+    zh-CN: 你在远程集群装好一个带 Deployment 的 Chart，就合上了电脑。夜里其中一个 Pod 被删了，谁来补上？
   options:
     - text: { en: The Deployment’s ReplicaSet, zh-CN: ReplicaSet 控制器 }
       right: true
-      because: { en: 'Helm sent ordinary objects, and Kubernetes looks after them as usual.', zh-CN: Helm 提交的是普通对象，Kubernetes 照常维护它们。 }
+      because: { en: 'Helm sent ordinary objects, and Kubernetes looks after them as usual.', zh-CN: Helm 提交的是普通对象，Kubernetes 会照常维护。 }
     - text: { en: Helm’s server in the cluster, zh-CN: 集群里的 Helm 服务端 }
       because: { en: Helm has no server. It only keeps records in the cluster., zh-CN: Helm 没有服务端，只在集群里保存记录。 }
     - text: { en: 'Nothing, until the next helm upgrade', zh-CN: 没人补，要等下次 helm upgrade }
-      because: { en: 'Helm created the Deployment, not its pods.', zh-CN: Helm 创建的是 Deployment，Pod 并不归它管。 }
+      because: { en: 'Helm created the Deployment, not its pods.', zh-CN: Helm 创建的是 Deployment，并不直接管理 Pod。 }
 lesson: helm-releases
 docs: https://helm.sh/docs/intro/using_helm/

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Kubernetes 集群如何实现高可用, Master 挂了会影响业务吗, etcd 为什么要部署奇数个节点, 多 Master 如何选主, 如何避免脑裂, 高可用至少需要几个 Master]
 answer:
   en: With three such machines, the other two carry on, which is called high availability (HA). The API servers all work behind a load balancer, the schedulers and controller managers each elect a leader, and etcd needs a majority, its quorum. Three machines survive one failure; after two, nothing can be changed, but running pods carry on.
-  zh-CN: 如果这样的机器有三台，另外两台会接着工作，这就是高可用（HA）。API 服务器在负载均衡器后面同时工作，调度器和控制器管理器各选出一个领导者，etcd 则要求过半成员在线，即达到法定人数。三台可以容忍一台故障；坏了两台，集群就无法变更，但已有的 Pod 照常运行。
+  zh-CN: 如果这样的机器有三台，另外两台会接着工作，这就是高可用（HA）。API 服务器在负载均衡器后面同时工作，调度器和控制器管理器各选出一个领导者，etcd 则要求过半成员在线，即达到法定人数。三台机器可以容忍一台故障；坏了两台，集群就无法变更，但已有的 Pod 照常运行。
 
 cluster: { nodes: 2, controlPlanes: 3 }
 setup:
@@ -18,7 +18,7 @@ stops:
   - name: { en: Three of everything, zh-CN: 每个组件都有三份 }
     text:
       en: 'If the one machine that manages all the others breaks, nothing can be changed or repaired. So here [three machines](#machine-*) each run the whole control plane. Find [the API servers](kube-apiserver/*): they share the database [etcd](etcd/*), so any can answer any request. A **load balancer** gives them one address, and sends clients to those that are healthy.'
-      zh-CN: 负责管理的那台机器要是坏了，集群就无法变更和自愈。所以这里的[三台机器](#machine-*)各运行一整套控制平面。在视图中找到 [API 服务器](kube-apiserver/*)：它们共用数据库 [etcd](etcd/*)，所以哪一个都能处理任何请求。**负载均衡器**为它们提供统一的地址，并把客户端分给健康的实例。
+      zh-CN: 负责管理的那台机器要是坏了，集群就无法变更和自愈。所以这里的[三台机器](#machine-*)各运行一整套控制平面。在视图中找到 [API 服务器](kube-apiserver/*)：它们共用数据库 [etcd](etcd/*)，所以哪一个都能处理任何请求。**负载均衡器**对外提供统一的地址，并把客户端分给健康的实例。
     keywords: [HA, multi-master, single point of failure, 高可用]
     view: &flow { name: flow }
     subject: [kube-apiserver/cp-1, kube-apiserver/cp-2, kube-apiserver/cp-3]
@@ -31,7 +31,7 @@ stops:
   - name: { en: One leader at a time, zh-CN: 同一时刻只有一个领导者 }
     text:
       en: Three active [schedulers](kube-scheduler/*) could each promise a node’s free space to a different pod. So only the **leader**, marked with a star, works. It keeps renewing a **Lease**, [a record](#lease-kube-scheduler) that another may take after 15 seconds of silence. The controller managers do the same. We stop one scheduler; watch who holds the Lease.
-      zh-CN: 三个[调度器](kube-scheduler/*)如果同时工作，可能把节点上的同一份资源分给不同的 Pod。所以只有带星号的**领导者**干活。它不断为 **Lease**（租约）续约；[这条记录](#lease-kube-scheduler) 15 秒没有更新，别的实例就可以接手。控制器管理器也是如此。我们停掉一个调度器，看看 Lease 归谁。
+      zh-CN: 三个[调度器](kube-scheduler/*)如果同时工作，可能把节点上的同一份资源分给不同的 Pod。所以只有带星号的**领导者**在工作。领导者不断为 **Lease**（租约）续约；[这条记录](#lease-kube-scheduler) 15 秒没有更新，别的实例就可以接手。控制器管理器也是如此。我们停掉一个调度器，看看 Lease 归谁。
     keywords: [leader election, Lease, standby, 领导者选举, 选主]
     label: { en: Stop the leader, zh-CN: 停掉领导者 }
     do:
@@ -59,7 +59,7 @@ stops:
   - name: { en: One machine fails, zh-CN: 一台机器宕机 }
     text:
       en: Now the whole of [cp-1](#machine-cp-1) loses power. Its clients move to the other API servers, and a standby takes [the controller manager’s Lease](#lease-kube-controller-manager). [etcd](etcd/*) accepts a write once more than half of its members have it, which is called a **quorum**. Two of three are enough, so we ask for [a third pod](newPods) and get it.
-      zh-CN: 现在 [cp-1](#machine-cp-1) 整台断电。它的客户端改连其他 API 服务器，[控制器管理器的 Lease](#lease-kube-controller-manager) 也由备用实例接手。[etcd](etcd/*) 的写入只要过半成员记下就算成功，这个数目叫**法定人数**。三个里还有两个，够了，所以新增的[第三个 Pod](newPods) 顺利启动。
+      zh-CN: 现在 [cp-1](#machine-cp-1) 整台断电。原先连接它的客户端改连其他 API 服务器，[控制器管理器的 Lease](#lease-kube-controller-manager) 也由备用实例接手。[etcd](etcd/*) 的写入只要过半成员记下就算成功，这个数目叫**法定人数**。三个成员还剩两个，达到了法定人数，所以新增的[第三个 Pod](newPods) 顺利启动。
     keywords: [quorum, 法定人数]
     do:
       - fault: { type: componentStop, component: control-plane/cp-1 }
@@ -77,7 +77,7 @@ stops:
   - name: { en: Two machines fail, zh-CN: 两台机器宕机 }
     text:
       en: We power off [cp-2](#machine-cp-2) as well. [cp-3](#machine-cp-3) still has all the data, and yet [our command fails](#chapter-output). Its etcd member cannot tell whether the other two are dead, or cut off and carrying on. If both sides accepted writes, they would disagree about the cluster, a **split brain**. So a minority always stops.
-      zh-CN: 再给 [cp-2](#machine-cp-2) 断电。[cp-3](#machine-cp-3) 上的数据完好无损，[命令却失败了](#chapter-output)。仅剩的 etcd 成员分不清另外两个是宕机了，还是失联后仍在工作。要是两边都接受写入，数据就会冲突，这叫**脑裂**。所以少数的一方必须停下。
+      zh-CN: 再给 [cp-2](#machine-cp-2) 断电。[cp-3](#machine-cp-3) 上的数据完好无损，[命令却失败了](#chapter-output)。仅剩的 etcd 成员分不清另外两个是宕机了，还是失联后仍在工作。要是两边都接受写入，数据就会冲突，这叫**脑裂**。所以占少数的一方必须停下。
     keywords: [split brain, 'etcdserver: request timed out', odd number, 脑裂, 奇数]
     poll:
       question: { en: A second machine fails. Can we still add a pod?, zh-CN: 如果再坏一台机器，还能增加 Pod 吗？ }
@@ -101,7 +101,7 @@ stops:
     subject: [etcd/cp-3]
     says:
       en: One etcd member of three is no quorum, so nothing can be changed.
-      zh-CN: 三个 etcd 成员只剩一个，不够法定人数，什么也改不了。
+      zh-CN: 三个 etcd 成员只剩一个，达不到法定人数，集群无法做任何变更。
     goal:
       ran: { command: scale, exitCode: 1 }
 
@@ -126,7 +126,7 @@ stops:
   - name: { en: The quorum returns, zh-CN: 恢复法定人数 }
     text:
       en: At first we power one [machine](#cluster-control-plane) back on, and ask for [the fourth pod](deployments.apps/default/web) again. With two running, etcd has its quorum back. Would four machines have been safer? No, because their quorum is three, so they too survive only one failure. That is why etcd is given an odd number of members, usually three or five.
-      zh-CN: 先给一台[机器](#cluster-control-plane)重新通电，再试着加[第四个 Pod](deployments.apps/default/web)。只要有两台在线，etcd 就又凑够了法定人数。用四台机器会更保险吗？不会：四台的法定人数是三，同样只能坏一台。所以 etcd 的成员数一般取奇数，通常是三或五。
+      zh-CN: 先给一台[机器](#cluster-control-plane)重新通电，再试着加[第四个 Pod](deployments.apps/default/web)。只要有两台在线，etcd 就重新达到了法定人数。用四台机器会更保险吗？不会：四台机器的法定人数是三，同样只能容忍一台故障。所以 etcd 的成员数一般取奇数，通常是三或五。
     knobs:
       - { name: running, label: { en: Control-plane machines with power, zh-CN: 通电的控制平面机器 }, min: 0, max: 3, start: 2 }
     do:
@@ -149,13 +149,13 @@ stops:
       ready: { most: ready, of: web }
     results:
       - seen: { accepted: null }
-        says: { en: '$KNOB(running) of 3 is no quorum. The command fails, and $SEEN(ready) pods run on.', zh-CN: 三台中有 $KNOB(running) 台在线，不够法定人数。命令失败，原有的 $SEEN(ready) 个 Pod 照常运行。 }
+        says: { en: '$KNOB(running) of 3 is no quorum. The command fails, and $SEEN(ready) pods run on.', zh-CN: 三台中有 $KNOB(running) 台在线，未达到法定人数。命令失败，原有的 $SEEN(ready) 个 Pod 照常运行。 }
       - says: { en: '$KNOB(running) of 3 is a quorum, and $SEEN(ready) pods run.', zh-CN: 三台中有 $KNOB(running) 台在线，达到法定人数，$SEEN(ready) 个 Pod 都在运行。 }
 
   - name: { en: How many of each?, zh-CN: 每种组件至少要几个？ }
     text:
       en: Only [etcd](etcd*) needs a majority, because only etcd keeps data. One [API server](kube-apiserver*) that reaches etcd can do the work of all three, and so can one [scheduler](kube-scheduler*). With all machines on, we stop single parts, and ask for [a fifth pod](deployments.apps/default/web).
-      zh-CN: 只有 [etcd](etcd*) 保存数据，所以也只有它要求过半。[API 服务器](kube-apiserver*)只要连得上 etcd，剩一个就能干活，[调度器](kube-scheduler*)也一样。我们给所有机器通电，只停掉个别组件，再加[第五个 Pod](deployments.apps/default/web)。
+      zh-CN: 只有 [etcd](etcd*) 保存数据，所以也只有它要求过半成员在线。[API 服务器](kube-apiserver*)只要连得上 etcd，剩一个就能工作，[调度器](kube-scheduler*)也一样。我们给所有机器通电，只停掉个别组件，再加[第五个 Pod](deployments.apps/default/web)。
     knobs:
       - { name: servers, label: { en: API servers stopped, zh-CN: 停掉的 API 服务器 }, min: 0, max: 3, start: 2 }
       - { name: schedulers, label: { en: Schedulers stopped, zh-CN: 停掉的调度器 }, min: 0, max: 3, start: 0 }
@@ -180,7 +180,7 @@ stops:
     subject: [newPods]
     says:
       en: One API server of three is enough, if it reaches an etcd with a quorum.
-      zh-CN: 只要 etcd 够法定人数且连得上，API 服务器剩一个就够了。
+      zh-CN: 只要 etcd 达到法定人数且能连通，API 服务器剩一个就够了。
     goal:
       objects: { kind: deployment, name: web, where: { status.readyReplicas: 5 } }
     measures:
@@ -190,7 +190,7 @@ stops:
       - goal: { fault: { type: componentStop, component: kube-apiserver/cp-3 } }
         says: { en: No API server is left to take the command., zh-CN: 已经没有 API 服务器来接收命令了。 }
       - seen: { accepted: null }
-        says: { en: 'etcd has no quorum, so the command fails.', zh-CN: etcd 不够法定人数，命令失败了。 }
+        says: { en: 'etcd has no quorum, so the command fails.', zh-CN: etcd 未达到法定人数，命令失败了。 }
       - seen: { ready: 4 }
         says: { en: 'The fifth pod exists, but no scheduler gives it a node.', zh-CN: 第五个 Pod 有了，却没有调度器给它分配节点。 }
       - says: { en: 'The parts that are left are enough, and $SEEN(ready) pods run.', zh-CN: 剩下的组件够用，$SEEN(ready) 个 Pod 都在运行。 }
@@ -220,7 +220,7 @@ quiz:
     zh-CN: 四台控制平面机器各有一个 etcd 成员，两个机房各放两台。机房之间断网后，哪边还能接受变更？
   options:
     - text: { en: The one with etcd’s leader, zh-CN: etcd 领导者所在的一边 }
-      because: { en: Even a leader needs a quorum for every write., zh-CN: 领导者的每次写入同样需要法定人数。 }
+      because: { en: Even a leader needs a quorum for every write., zh-CN: 领导者的每次写入同样需要达到法定人数。 }
     - text: { en: Neither, zh-CN: 两边都不能 }
       right: true
       because: { en: 'The quorum of four is three, and each room has only two.', zh-CN: 四个成员的法定人数是三，而每边只有两个。 }

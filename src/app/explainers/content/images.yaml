@@ -116,14 +116,14 @@ stops:
     subject: [imageLayer]
     says:
       en: The base and each COPY became a layer of the image.
-      zh-CN: 基础镜像和每条 COPY 各成了镜像的一层。
+      zh-CN: 基础镜像和每条 COPY 分别构成镜像的一层。
     goal:
       output: { of: 'docker history student/site:v1', matches: '(?s)COPY open.*COPY start' }
 
   - name: { en: 'Push, pull and run', zh-CN: 推送、拉取、运行 }
     text:
       en: We stop the old site. Kubernetes cannot use Docker’s copy. So we upload, or **push**, the image to [a server](#image-registry), the **image registry**, and run the site from it on [node-2](#image-node-node-2).
-      zh-CN: 先停掉旧网站。Docker 里的镜像，Kubernetes 用不了。所以我们把它上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再在 [node-2](#image-node-node-2) 上用它运行网站。
+      zh-CN: 先停掉旧网站。Docker 里的镜像，Kubernetes 用不了。所以我们把镜像上传（**推送**）到[一台服务器](#image-registry)，也就是**镜像仓库**，再在 [node-2](#image-node-node-2) 上用该镜像运行网站。
     aside:
       en: Kubernetes once called Docker, but since version 1.24 it calls a container runtime such as containerd, which runs the same images and keeps its own copies. The layers are read-only, and each container gets a writable layer on top.
       zh-CN: Kubernetes 以前调用的是 Docker，从 1.24 版起改为调用 containerd 等容器运行时：镜像仍然通用，但各存各的。镜像的各层都是只读的，每个容器在最上面另有一个可写层。
@@ -175,7 +175,7 @@ stops:
         - en: The first two layers have not changed, so they are reused.
           zh-CN: 前两层没有变，直接复用。
         - en: The new page needs a new layer.
-          zh-CN: 新页面需要新的一层。
+          zh-CN: 新页面需要新建一层。
     do:
       - run: docker build -t student/site:v1 .
         files:
@@ -206,7 +206,7 @@ stops:
     deeper: true
     text:
       en: Two images are now called `v1`. A pod’s **pull policy** decides whether its node asks [the registry](#image-registry) or trusts [its own copy](#image-node-node-2). The default is `IfNotPresent`, or `Always` if the tag is `latest` or missing. We replace the site’s pod.
-      zh-CN: 现在 `v1` 有新旧两个。Pod 的**拉取策略**决定节点是去问[仓库](#image-registry)，还是直接用[本地的镜像](#image-node-node-2)。默认策略是 `IfNotPresent`；镜像标签是 `latest` 或者没写时，默认是 `Always`。我们换掉网站的 Pod 试试。
+      zh-CN: 现在 `v1` 对应新旧两个镜像。Pod 的**拉取策略**决定节点是查询[仓库](#image-registry)，还是直接用[本地的镜像](#image-node-node-2)。默认策略是 `IfNotPresent`；镜像标签是 `latest` 或者没写时，默认是 `Always`。我们换掉网站的 Pod 试试。
     keywords: [imagePullPolicy, IfNotPresent, latest, ErrImageNeverPull, 镜像下载策略]
     poll:
       question:
@@ -219,7 +219,7 @@ stops:
       right: 0
       whyNot:
         - en: node-2 already has an image called v1, so by default it does not ask the registry for a newer one.
-          zh-CN: node-2 上已经有叫 v1 的镜像，默认就不会再去问仓库有没有新的。
+          zh-CN: node-2 上已经有叫 v1 的镜像，默认就不会再向仓库查询有无更新。
         - en: Reusing a tag is not an error here. The node does not even know that the registry has a different v1.
           zh-CN: 在这里，重复使用镜像标签不算错误。节点根本不知道仓库里的 v1 已经变了。
     knobs:
@@ -268,7 +268,7 @@ stops:
     deeper: true
     text:
       en: In [the Dockerfile](#image-dockerfile), **ENTRYPOINT** is the program and **CMD** holds its default arguments, here the folder to serve. A pod can replace them, with `command` and `args`. We start such a pod in place of the site’s, and read [what it prints](#chapter-output).
-      zh-CN: 在 [Dockerfile](#image-dockerfile) 里，**ENTRYPOINT** 是要运行的程序，**CMD** 是默认参数，这里指网页所在的目录。Pod 可以用 `command` 和 `args` 覆盖它们。我们用这样一个 Pod 换掉网站的 Pod，看看[它的输出](#chapter-output)。
+      zh-CN: 在 [Dockerfile](#image-dockerfile) 里，**ENTRYPOINT** 是要运行的程序，**CMD** 是默认参数，这里指网页所在的目录。Pod 可以用 `command` 和 `args` 覆盖这两项。我们用这样一个 Pod 换掉网站的 Pod，看看[它的输出](#chapter-output)。
     keywords: [ENTRYPOINT, CMD, command, args]
     knobs:
       - { name: command, label: { en: Set command, zh-CN: 设置 command }, switch: { on: { line: 'command: [echo, Closed]', suffix: -with-command, program: instruction:ENTRYPOINT, arguments: instruction:CMD } }, start: 'off' }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Ingress 的作用和工作原理, 什么是 Ingress 控制器, Ingress 和 Service 的区别, 如何按域名和路径转发请求, Gateway API 和 Ingress 的区别, 访问 Ingress 为什么返回 404]
 answer:
   en: It lets many websites share one public address. An Ingress routes HTTP requests to Services by host and path, and can terminate TLS. It is only rules, which an Ingress controller must carry out.
-  zh-CN: 它让多个网站共用一个对外地址。Ingress 按域名和路径把 HTTP 请求转给 Service，还可以终止 TLS。它本身只是规则，必须由 Ingress 控制器来执行。
+  zh-CN: Ingress 让多个网站共用一个对外地址。它按域名和路径把 HTTP 请求转给 Service，还可以终止 TLS。但 Ingress 本身只是规则，必须由 Ingress 控制器来执行。
 
 cluster: { nodes: 3 }
 files:
@@ -146,7 +146,7 @@ stops:
   - name: { en: A controller carries them out, zh-CN: 由控制器执行规则 }
     text:
       en: The work is done by an **Ingress controller**, which you must install. Ours is [a proxy in a pod](pods/ingress-nginx/ingress-nginx-controller-*), which follows every Ingress that names its class. It comes with [one load balancer](#cluster-balancer) for all of them. We install it, and ask for the front page.
-      zh-CN: 真正干活的是 **Ingress 控制器**，它需要另外安装。这里用的是[一个运行在 Pod 里的反向代理](pods/ingress-nginx/ingress-nginx-controller-*)，凡是指定由它处理的 Ingress，都共用它的[一个负载均衡器](#cluster-balancer)。装好之后，我们访问首页。
+      zh-CN: 真正转发请求的是 **Ingress 控制器**，需要另外安装。这里用的是[一个运行在 Pod 里的反向代理](pods/ingress-nginx/ingress-nginx-controller-*)，凡是指定由它处理的 Ingress，都共用[一个负载均衡器](#cluster-balancer)。装好之后，我们访问首页。
     keywords: [ingress-nginx, IngressClass, reverse proxy, 反向代理]
     do:
       - apply: ingress-nginx.yaml
@@ -163,7 +163,7 @@ stops:
   - name: { en: The path chooses, zh-CN: 按路径转发 }
     text:
       en: We call the same address with another **path**, the part of the URL after the name. The proxy compares it with [the rules](#cluster-router). A `Prefix` rule compares whole parts between slashes, so `/blog` covers `/blog/today`. An `Exact` rule covers only its own path.
-      zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理拿它与各条[规则](#cluster-router)比较。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
+      zh-CN: 地址不变，我们换一个**路径**，也就是网址中域名后面的部分。代理将路径与各条[规则](#cluster-router)比较。`Prefix` 规则以斜杠为界逐段比较，所以 `/blog` 能匹配 `/blog/today`；`Exact` 规则则要求完全相同。
     keywords: [pathType, Prefix, path-based routing, 七层]
     poll:
       question: { en: 'Both rules, / and /blog, match /blog/today. Who answers?', zh-CN: /blog/today 同时匹配 / 和 /blog 两条规则，谁来响应？ }
@@ -174,7 +174,7 @@ stops:
       right: 1
       whyNot:
         - en: The rule for / matches every path, so it gets only what no longer rule takes.
-          zh-CN: / 能匹配任何路径，但只有更长的规则都不匹配时才轮到它。
+          zh-CN: / 能匹配任何路径，但只有更长的规则都不匹配时才会生效。
         - en: A request follows exactly one rule, and the same path always follows the same one.
           zh-CN: 一个请求只走一条规则，同一个路径总是走同一条。
     knobs:
@@ -191,19 +191,19 @@ stops:
     subject: [router]
     says:
       en: Both rules match, and the longer one sends the request to the blog.
-      zh-CN: 两条规则都匹配，较长的那条把请求交给了博客。
+      zh-CN: 两条规则都匹配，较长的规则生效，请求转给了博客。
     goal: &blog
       ran: { command: curl, output: { contains: 'Hostname: blog' } }
     measures:
       type: { output: 'kubectl get ingress web -o jsonpath={.spec.rules[0].http.paths[0].pathType}' }
     results:
       - goal: *blog
-        says: { en: 'Both rules match $KNOB(path). The longer one wins, so the blog answers.', zh-CN: 两条规则都匹配 $KNOB(path)，较长的胜出，由博客响应。 }
+        says: { en: 'Both rules match $KNOB(path). The longer one wins, so the blog answers.', zh-CN: 两条规则都匹配 $KNOB(path)，较长的规则生效，由博客响应。 }
       - goal: *site
         says: { en: 'Only the rule for / matches $KNOB(path), so the site answers.', zh-CN: 只有 / 这条规则匹配 $KNOB(path)，由网站响应。 }
       - says: { en: Neither server got the request. A path must begin with a slash., zh-CN: 两个服务器都没有收到请求。路径必须以斜杠开头。 }
     turn:
-      ask: { en: 'with Prefix, find a path that begins with /blog, yet reaches the site.', zh-CN: 保持 Prefix，找一个以 /blog 开头、却到达网站的路径。 }
+      ask: { en: 'with Prefix, find a path that begins with /blog, yet reaches the site.', zh-CN: 保持 Prefix，找一个以 /blog 开头、却由网站响应的路径。 }
       seen: { type: Prefix }
       goal: { ran: { command: '113\.2/blog', output: { contains: Hello from my site } } }
       parts:
@@ -260,7 +260,7 @@ stops:
     deeper: true
     text:
       en: Ingress still works, but gains no new features, and our controller, ingress-nginx, was retired in March 2026. We replace both with the Gateway API and [a controller for it](pods/nginx-gateway/nginx-gateway-*). An administrator first creates [the entrance](#cluster-router), a **Gateway**.
-      zh-CN: Ingress 仍然可用，但不再增加新功能，这里用的控制器 ingress-nginx 也已在 2026 年 3 月退役。我们把它们换成 Gateway API 和[相应的控制器](pods/nginx-gateway/nginx-gateway-*)。先由管理员创建[入口](#cluster-router)，即 **Gateway**。
+      zh-CN: Ingress 仍然可用，但不再增加新功能，这里用的控制器 ingress-nginx 也已在 2026 年 3 月退役。我们把两者换成 Gateway API 和[相应的控制器](pods/nginx-gateway/nginx-gateway-*)。先由管理员创建[入口](#cluster-router)，即 **Gateway**。
     keywords: [Gateway API, 网关]
     do:
       - run: kubectl delete -f ingress.yaml -f ingress-nginx.yaml
@@ -303,7 +303,7 @@ quiz:
   stop: 2
   ask:
     en: Your website is behind an Ingress. Now a client outside must reach PostgreSQL, which does not speak HTTP. What do you add?
-    zh-CN: 网站已经通过 Ingress 对外开放。现在集群外的客户端要连接 PostgreSQL，而它用的不是 HTTP。应该添加什么？
+    zh-CN: 网站已经通过 Ingress 对外开放。现在集群外的客户端要连接 PostgreSQL，而该数据库用的不是 HTTP。应该添加什么？
   options:
     - text: { en: An Ingress rule for the path /db, zh-CN: 一条路径为 /db 的 Ingress 规则 }
       because: { en: A database connection has no URL path to compare., zh-CN: 数据库连接里没有可供比较的网址路径。 }

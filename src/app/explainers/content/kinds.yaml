@@ -171,7 +171,7 @@ stops:
   - name: { en: What runs, zh-CN: 运行什么 }
     text:
       en: 'You want to open a small web shop, so you fill in a form that says which program to run, and how many copies. Kubernetes calls such a form an **object**, and its type a **kind**. Ours is [a Deployment](deployments.apps/default/shop). From it Kubernetes makes [a ReplicaSet](replicasets.apps/default/shop-*), which keeps count, and one [Pod](pods/default/shop-*) for each running copy. Change the number.'
-      zh-CN: 你想开一家小网店，于是填了一张表：运行哪个程序，要几份。Kubernetes 把这样一张表叫作**对象**，表的种类叫 **kind**。我们填的是 [Deployment](deployments.apps/default/shop)。Kubernetes 据此生成一个维持数量的 [ReplicaSet](replicasets.apps/default/shop-*)，再为每个运行中的副本生成一个 [Pod](pods/default/shop-*)。改改数量试试。
+      zh-CN: 你想开一家小网店，于是填了一张表：运行哪个程序，运行几份。Kubernetes 把这样一张表叫作**对象**，表的种类叫 **kind**。我们填的是 [Deployment](deployments.apps/default/shop)。Kubernetes 据此生成一个维持数量的 [ReplicaSet](replicasets.apps/default/shop-*)，再为每个运行中的副本生成一个 [Pod](pods/default/shop-*)。改改数量试试。
     knobs:
       - { name: copies, label: { en: Copies of the shop, zh-CN: 网店的副本数 }, min: 1, max: 4, start: 2 }
     do:
@@ -182,18 +182,18 @@ stops:
     subject: [deployments.apps/default/shop]
     says:
       en: We wrote one Deployment. Kubernetes added a ReplicaSet and two Pods.
-      zh-CN: 我们只写了一个 Deployment，Kubernetes 添上了一个 ReplicaSet 和两个 Pod。
+      zh-CN: 我们只写了一个 Deployment，Kubernetes 自动创建了一个 ReplicaSet 和两个 Pod。
     goal: &ready
       objects: { kind: deployment, name: shop, where: { status.readyReplicas: 2 } }
     measures:
       pods: { output: 'kubectl get deployment shop -o jsonpath={.status.readyReplicas}' }
     results:
-      - says: { en: 'We wrote one Deployment. Kubernetes added a ReplicaSet and $SEEN(pods|Pod|Pods).', zh-CN: 我们只写了一个 Deployment，Kubernetes 添上了一个 ReplicaSet 和 $SEEN(pods) 个 Pod。 }
+      - says: { en: 'We wrote one Deployment. Kubernetes added a ReplicaSet and $SEEN(pods|Pod|Pods).', zh-CN: 我们只写了一个 Deployment，Kubernetes 自动创建了一个 ReplicaSet 和 $SEEN(pods) 个 Pod。 }
 
   - name: { en: How it is reached, zh-CN: 怎样访问 }
     text:
       en: Pods come and go, and each has another address. [A Service](services/default/shop) gives them one address that stays. [An Ingress](ingresses.networking.k8s.io/default/shop) leads visitors from outside to that Service, by the name of the site. It needs an add-on, which we install with it.
-      zh-CN: Pod 随时会换，地址也各不相同。[Service](services/default/shop) 给它们一个固定的地址。[Ingress](ingresses.networking.k8s.io/default/shop) 则按网站的域名，把外面的访客引到这个 Service。它需要一个插件，我们一并装上。
+      zh-CN: Pod 随时会换，地址也各不相同。[Service](services/default/shop) 给它们一个固定的地址。[Ingress](ingresses.networking.k8s.io/default/shop) 则按网站的域名，把外面的访客引到这个 Service。Ingress 需要一个插件，我们一并装上。
     do:
       - run: kubectl apply -f entrance.yaml -f ingress-nginx.yaml
     view: { name: cluster, layers: [versions, namespaces], without: [lanes] }
@@ -239,7 +239,7 @@ stops:
   - name: { en: Policy, zh-CN: 策略 }
     text:
       en: Several teams may share the machines, so some objects are rules. A **Namespace** is one team’s area, drawn as the frame around our objects. [A ResourceQuota](resourcequotas/default/budget) limits what that area may use, here to five Pods. [A NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) says which connections may reach the shop.
-      zh-CN: 几个团队可能共用同一批机器，所以要用对象定规则。**命名空间**是一个团队的地盘，也就是图中围住这些对象的框。[ResourceQuota](resourcequotas/default/budget) 限制这块地盘的用量，这里是最多五个 Pod。[NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) 规定哪些连接可以到达网店。
+      zh-CN: 几个团队可能共用同一批机器，所以要用对象定规则。**命名空间**是一个团队的地盘，也就是图中围住这些对象的框。[ResourceQuota](resourcequotas/default/budget) 限制这块地盘的用量，这里最多允许五个 Pod。[NetworkPolicy](networkpolicies.networking.k8s.io/default/only-web) 规定哪些连接可以到达网店。
     do:
       - apply: rules.yaml
     view: { name: cluster, layers: [versions, namespaces, claims, settings, policies], without: [lanes, zones] }
@@ -255,7 +255,7 @@ stops:
   - name: { en: 'Identity, and the whole map', zh-CN: 身份与全图 }
     text:
       en: Last, a program may itself ask Kubernetes for something, and must say who it is. [A ServiceAccount](serviceaccounts/default/shop) is its identity, [a Role](roles.rbac.authorization.k8s.io/default/reader) lists what is allowed, and [a RoleBinding](rolebindings.rbac.authorization.k8s.io/default/shop-reads) joins the two. That completes the map, with the two solid Pods at its centre. Printing gives it a page of its own, and in the table below, each kind leads to its topic.
-      zh-CN: 最后，程序自己也可能向 Kubernetes 发送请求，这时得表明身份。[ServiceAccount](serviceaccounts/default/shop) 是它的身份，[Role](roles.rbac.authorization.k8s.io/default/reader) 列出允许做的事，[RoleBinding](rolebindings.rbac.authorization.k8s.io/default/shop-reads) 把两者连起来。全图到此完整，正中两个实心的方框就是 Pod。打印时全图单独占一页。下表中的每个种类都链接到相应的主题。
+      zh-CN: 最后，程序自己也可能向 Kubernetes 发送请求，这时得表明身份。[ServiceAccount](serviceaccounts/default/shop) 是程序的身份，[Role](roles.rbac.authorization.k8s.io/default/reader) 列出允许做的事，[RoleBinding](rolebindings.rbac.authorization.k8s.io/default/shop-reads) 把两者连起来。至此全图就完整了，正中两个实心的方框就是 Pod。打印时全图单独占一页。下表中的每个种类都链接到相应的主题。
     poster: true
     do:
       - apply: identity.yaml
@@ -293,11 +293,11 @@ quiz:
     zh-CN: 网店的 Pod 被替换，地址也变了。靠哪个对象，调用方才能照常访问？
   options:
     - text: { en: The ReplicaSet, zh-CN: ReplicaSet }
-      because: { en: It only keeps the number of Pods right., zh-CN: 它只负责维持 Pod 的数量。 }
+      because: { en: It only keeps the number of Pods right., zh-CN: 该对象只负责维持 Pod 的数量。 }
     - text: { en: The ServiceAccount, zh-CN: ServiceAccount }
-      because: { en: 'Despite its name, that is an identity, and no address.', zh-CN: 名字虽然相近，它却是身份，不是地址。 }
+      because: { en: 'Despite its name, that is an identity, and no address.', zh-CN: 名字虽然相近，但它表示身份，不提供地址。 }
     - text: { en: The Service, zh-CN: Service }
       right: true
-      because: { en: 'Its address stays, and leads to whichever Pods are there.', zh-CN: 它的地址不变，总是通向现有的 Pod。 }
+      because: { en: 'Its address stays, and leads to whichever Pods are there.', zh-CN: 它的地址不变，请求总能转给现有的 Pod。 }
 lesson: yaml-and-objects
 docs: /docs/concepts/overview/working-with-objects/

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [kube-proxy 的工作原理, iptables 和 IPVS 模式的区别, Service 如何实现负载均衡, 长连接的请求为什么总是落到同一个 Pod]
 answer:
   en: It sets up call forwarding on every machine, so that one fixed address leads to the copies of a program. kube-proxy watches Services and their EndpointSlices, and writes kernel rules, with iptables, IPVS or nftables, that balance a Service’s connections over its ready pods. The packets themselves never pass through kube-proxy.
-  zh-CN: 它在每台机器上设置转发，让一个固定的地址通向程序的各个副本。kube-proxy 监视 Service 及其 EndpointSlice，用 iptables、IPVS 或 nftables 在内核中写入规则，把发往 Service 的连接分摊给就绪的 Pod。数据包本身并不经过 kube-proxy。
+  zh-CN: 它在每台机器上设置转发规则，把发往固定地址的请求转给程序的各个实例。kube-proxy 监视 Service 及其 EndpointSlice，用 iptables、IPVS 或 nftables 在内核中写入规则，把发往 Service 的连接分摊给就绪的 Pod。数据包本身并不经过 kube-proxy。
 
 files:
   - name: web.yaml
@@ -70,13 +70,13 @@ stops:
   - name: { en: An address made of rules, zh-CN: 由规则构成的地址 }
     text:
       en: 'A hotline has one number, and each call is forwarded to somebody. [A Service](services/default/web)’s address, its **cluster IP**, is like that: no program listens there. Read [the rules](#network-rule) that [kube-proxy](#network-proxy-process) has written on each node. The first takes a third of the connections, the second half of the rest, and the last what is left, so [each pod](pods/default/web-*) gets about a third.'
-      zh-CN: 热线只有一个号码，每通电话都会转给某个人。[Service](services/default/web) 的地址，即**集群 IP**，也是这样：没有任何程序在上面监听。读一读 [kube-proxy](#network-proxy-process) 写到各节点的[规则](#network-rule)：第一条分走三分之一的连接，第二条分走剩下的一半，其余归最后一条，[每个 Pod](pods/default/web-*) 平均各得三分之一。
+      zh-CN: 热线只有一个号码，每通电话都会转给某个人。[Service](services/default/web) 的地址，即**集群 IP**，也是这样：没有任何程序在上面监听。读一读 [kube-proxy](#network-proxy-process) 写到各节点的[规则](#network-rule)：第一条分走三分之一的连接，第二条分走剩余连接的一半，其余归最后一条，[每个 Pod](pods/default/web-*) 平均各得三分之一。
     keywords: [iptables, cluster IP, virtual IP, 虚拟 IP]
     view: &rules { name: network, section: kube-proxy }
     subject: [proxyRule]
     says:
       en: The Service’s address exists only in rules, one for each ready pod.
-      zh-CN: Service 的地址只存在于规则中，每个就绪的 Pod 对应一条。
+      zh-CN: Service 的地址只存在于规则中，每个就绪的 Pod 对应一条规则。
     goal: &threeRules
       output:
         of: &countRules ssh node-1 "iptables-save | grep -c 'default/web.*-j KUBE-SEP'"
@@ -101,7 +101,7 @@ stops:
   - name: { en: Stop kube-proxy, zh-CN: 停止 kube-proxy }
     text:
       en: Despite its name, kube-proxy took no part in that request. To prove it, we stop [kube-proxy](#network-proxy-process) on node-1 and call again. [The answer](#chapter-output) still arrives, because [the rules](#network-rule) stay in the kernel. In its original userspace mode, kube-proxy did carry the traffic, but Kubernetes 1.26 removed that mode.
-      zh-CN: 名字里虽然有“代理”，kube-proxy 却没有经手刚才的请求。不信就停掉 node-1 上的 [kube-proxy](#network-proxy-process)，再访问一次：[响应](#chapter-output)照样回来了，因为[规则](#network-rule)还留在内核里。早期的 userspace 模式确实由它亲自转发，但这种模式已在 Kubernetes 1.26 中移除。
+      zh-CN: 名字里虽然有“代理”，kube-proxy 却没有经手刚才的请求。不信就停掉 node-1 上的 [kube-proxy](#network-proxy-process)，再访问一次：[响应](#chapter-output)照样回来了，因为[规则](#network-rule)还留在内核里。早期的 userspace 模式确实由 kube-proxy 自己转发请求，但这种模式已在 Kubernetes 1.26 中移除。
     keywords: [userspace]
     poll:
       question: { en: We stop kube-proxy on the client’s node. What happens to a request?, zh-CN: 停掉客户端所在节点的 kube-proxy，请求会怎样？ }
@@ -112,9 +112,9 @@ stops:
       right: 1
       whyNot:
         - en: The rules that kube-proxy wrote stay in the kernel, and go on working without it.
-          zh-CN: kube-proxy 写好的规则还留在内核里，没有它也照样生效。
+          zh-CN: kube-proxy 写好的规则还留在内核里，进程停了也照样生效。
         - en: Requests never pass through kube-proxy, so they have nothing to wait for.
-          zh-CN: 请求根本不经过 kube-proxy，所以用不着等它。
+          zh-CN: 请求根本不经过 kube-proxy，所以不必等它恢复。
     do:
       - fault: { type: componentStop, component: kube-proxy/node-1 }
       - run: kubectl exec client -- sh -c 'wget -qO- web | grep title'
@@ -129,7 +129,7 @@ stops:
   - name: { en: Stale rules, zh-CN: 过时的规则 }
     text:
       en: So why must it keep running? Because the pods change. kube-proxy watches the Service’s **EndpointSlice**, the list of its pods’ addresses, and updates the rules to match. We add [a fourth pod](newPods). See whether it gets a rule.
-      zh-CN: 那它为什么还得一直运行？因为 Pod 会变。kube-proxy 监视着 Service 的 **EndpointSlice**，也就是后端 Pod 的地址清单，清单一变就更新规则。我们加上[第四个 Pod](newPods)，看看它有没有对应的规则。
+      zh-CN: 那么 kube-proxy 为什么还得一直运行？因为 Pod 会变。kube-proxy 监视着 Service 的 **EndpointSlice**，也就是后端 Pod 的地址清单，清单一变就更新规则。我们加上[第四个 Pod](newPods)，看看它有没有对应的规则。
     label: { en: kube-proxy stopped, zh-CN: kube-proxy 已停止 }
     do:
       - &scale
@@ -158,7 +158,7 @@ stops:
   - name: { en: Three modes, zh-CN: 三种模式 }
     text:
       en: The **mode** decides what kind of [rules](#network-rule) are written. iptables, the default, and nftables pick a pod at random, while IPVS usually takes them in turn. iptables gets slow with many thousands of Services, because it tries them one by one. IPVS used to be the remedy, but Kubernetes 1.35 deprecated it in favour of nftables. IPVS is to be removed, and nftables has been announced as the future default.
-      zh-CN: 写哪一种[规则](#network-rule)，由**模式**决定。默认的 iptables 和较新的 nftables 随机选择 Pod，IPVS 默认轮询。iptables 要逐条比对，Service 成千上万时就会变慢，所以过去常推荐 IPVS；但它从 1.35 起已被弃用，现在推荐 nftables。IPVS 将来会被移除，社区也已宣布 nftables 会成为默认模式。
+      zh-CN: 写哪一种[规则](#network-rule)，由**模式**决定。默认的 iptables 和较新的 nftables 随机选择 Pod，IPVS 默认轮询。iptables 要逐条比对，Service 成千上万时就会变慢，所以过去常推荐 IPVS；但 IPVS 从 1.35 起已被弃用，现在推荐 nftables。IPVS 将来会被移除，社区也已宣布 nftables 会成为默认模式。
     keywords: [IPVS, nftables, round robin, 轮询, 代理模式]
     label: nftables
     do:

@@ -124,7 +124,7 @@ stops:
   - name: { en: Pick pods by label, zh-CN: 按标签挑选 Pod }
     text:
       en: 'A colleague runs a test copy of your site, `draft`. [Each pod](pods/default/*) has two labels: `app` says what it runs, and `env` whether it is for real. Which pods does a selector pick?'
-      zh-CN: 同事运行了一份网站的测试版，叫 `draft`。[每个 Pod](pods/default/*) 都有两个标签：`app` 表示运行的是什么，`env` 表示正式还是测试。选择算符会选中哪些 Pod？
+      zh-CN: 同事运行了一份网站的测试版，叫 `draft`。[每个 Pod](pods/default/*) 都有两个标签：`app` 表示运行的是什么，`env` 表示是正式版还是测试版。选择算符会选中哪些 Pod？
     keywords: [label selector, 标签选择器]
     knobs:
       - name: conditions
@@ -171,7 +171,7 @@ stops:
     lines: 'selector: {app: site}'
     says:
       en: The Service takes every pod that matches, so some visitors get the test copy.
-      zh-CN: 标签匹配的 Pod，Service 照单全收，所以有些访客看到了测试版。
+      zh-CN: Service 会选中所有标签匹配的 Pod，所以有些访客看到了测试版。
     goal:
       output: { of: &endpoints "kubectl get endpointslices -o 'jsonpath={..targetRef.name}'", matches: '^(site draft|draft site)$' }
 
@@ -181,7 +181,7 @@ stops:
       zh-CN: ReplicaSet 清点 Pod，靠的也是选择算符。我们创建[一个 ReplicaSet](replicasets.apps/default/site)，要求三个带 `app=site` 的 Pod。
     keywords: [matchLabels, adoption]
     poll:
-      question: { en: A new ReplicaSet wants three app=site pods. How many does it make?, zh-CN: 新的 ReplicaSet 要三个 app=site 的 Pod。它会新建几个？ }
+      question: { en: A new ReplicaSet wants three app=site pods. How many does it make?, zh-CN: 新的 ReplicaSet 要求三个带 app=site 的 Pod。它会新建几个？ }
       options:
         - { en: Only one, zh-CN: 只建一个 }
         - { en: Three of its own, zh-CN: 自己另建三个 }
@@ -189,7 +189,7 @@ stops:
       right: 0
       whyNot:
         - en: A ReplicaSet also counts matching pods that have no owner yet, and two of those already exist.
-          zh-CN: 标签匹配、还没有属主的 Pod，ReplicaSet 也会算进来，而这样的 Pod 已经有两个了。
+          zh-CN: ReplicaSet 会把标签匹配且没有属主的 Pod 也算进来，而这样的 Pod 已经有两个了。
         - en: Any number of pods can have the same label, and any number of objects can select it.
           zh-CN: 同一个标签可以贴在任意多个 Pod 上，也可以被任意多个对象用来挑选 Pod。
     do:
@@ -203,7 +203,7 @@ stops:
         matchLabels: {app: site}
     says:
       en: It adopted both pods that match, even `draft`, and made only one.
-      zh-CN: 它收养了两个匹配的 Pod，连 `draft` 也在内，只新建了一个。
+      zh-CN: ReplicaSet 收养了两个匹配的 Pod，连 `draft` 也在内，只新建了一个。
     goal:
       - &threeOwned
         objects: { kind: pods, where: { 'metadata.ownerReferences[0].name': site }, count: 3 }
@@ -231,7 +231,7 @@ stops:
     subject: [pods/default/$KNOB(pod), newPods]
     says:
       en: '`draft` runs on without visitors, and the ReplicaSet has made a replacement.'
-      zh-CN: '`draft` 还在运行，但不再有访客，ReplicaSet 另外补了一个。'
+      zh-CN: '`draft` 还在运行，但不再收到请求，ReplicaSet 另外补了一个 Pod。'
     goal:
       - *threeOwned
       - objects: { kind: pod, name: draft, where: { status.phase: Running, metadata.ownerReferences: { exists: false } } }
@@ -239,9 +239,9 @@ stops:
     results:
       - goal: &noneMade
           objects: { kind: pods, where: { metadata.generateName: site- }, count: 0 }
-        says: { en: 'With $KNOB(pod), four pods matched, so the ReplicaSet deleted the one that it had made.', zh-CN: 算上 $KNOB(pod) 就有四个，于是 ReplicaSet 删掉了自己建的那个。 }
+        says: { en: 'With $KNOB(pod), four pods matched, so the ReplicaSet deleted the one that it had made.', zh-CN: 算上 $KNOB(pod) 就有四个 Pod，于是 ReplicaSet 删掉了自己建的那个。 }
       - goal: { objects: { kind: pods, count: 5 } }
-        says: { en: '$KNOB(pod) still runs, but nothing selects it. The ReplicaSet has made a replacement.', zh-CN: $KNOB(pod) 还在运行，但不再被选中，ReplicaSet 另外补了一个。 }
+        says: { en: '$KNOB(pod) still runs, but nothing selects it. The ReplicaSet has made a replacement.', zh-CN: $KNOB(pod) 还在运行，但不再被选中，ReplicaSet 另外补了一个 Pod。 }
       - says: { en: 'The same three pods match, so nothing happens.', zh-CN: 匹配的仍是原来那三个 Pod，所以什么也没发生。 }
     turn:
       ask: { en: make the ReplicaSet delete a pod., zh-CN: 让 ReplicaSet 删掉一个 Pod。 }
@@ -254,7 +254,7 @@ stops:
     deeper: true
     text:
       en: Can one controller select both [draft](pods/default/draft) and [blog](pods/default/blog) by their `app` labels? That takes a **set-based** selector, which allows several values. A ReplicaSet has one. Its predecessor, the **ReplicationController**, does not. We ask each for two pods.
-      zh-CN: '[draft](pods/default/draft) 和 [blog](pods/default/blog) 的 `app` 标签不同，还能按这个标签把它们交给同一个控制器吗？这需要**基于集合**的选择算符，它能列出多个可选的值。ReplicaSet 支持这种写法，它的前身 **ReplicationController** 则不支持。我们让两者各维持两个 Pod 试试。'
+      zh-CN: '[draft](pods/default/draft) 和 [blog](pods/default/blog) 的 `app` 标签不同，还能按这个标签把它们交给同一个控制器吗？这需要**基于集合**的选择算符，其中可以列出多个可选的值。ReplicaSet 支持这种写法，它的前身 **ReplicationController** 则不支持。我们让两者各维持两个 Pod 试试。'
     keywords: [RC, RS, ReplicationController, matchExpressions, equality-based, 副本控制器, 副本集]
     label: ReplicaSet
     do:
@@ -282,7 +282,7 @@ stops:
         lines: 'selector: {app: blog}'
         says:
           en: It can name only one value, so it misses `draft` and creates another pod.
-          zh-CN: 它只能写一个值，选不到 `draft`，只好再建一个 Pod。
+          zh-CN: 选择算符只能写一个值，选不中 `draft`，只好再建一个 Pod。
         goal:
           objects: { kind: pods, selector: app=blog, where: { 'metadata.ownerReferences[0].name': others }, count: 2 }
 
@@ -295,10 +295,10 @@ quiz:
   stop: 4
   ask:
     en: A ReplicaSet selects `app=api`. A Service selects `app=api` and `live=yes`. You remove the label `live` from one of their pods. What happens to it?
-    zh-CN: ReplicaSet 选择 `app=api`，Service 则同时要求 `app=api` 和 `live=yes`。去掉其中一个 Pod 的 `live` 标签，它会怎样？
+    zh-CN: ReplicaSet 选择 `app=api`，Service 则同时要求 `app=api` 和 `live=yes`。去掉其中一个 Pod 的 `live` 标签，这个 Pod 会怎样？
   options:
     - text: { en: It leaves both and is replaced, zh-CN: 同时退出两者，并被替换 }
-      because: { en: 'It still has `app=api`, so the ReplicaSet misses nothing.', zh-CN: 它还带着 `app=api`，ReplicaSet 一个也不缺。 }
+      because: { en: 'It still has `app=api`, so the ReplicaSet misses nothing.', zh-CN: 该 Pod 仍带有 `app=api`，ReplicaSet 的副本并没有少。 }
     - text: { en: It stays in both, zh-CN: 仍然属于两者 }
       because: { en: A pod must meet every condition of a selector., zh-CN: 选择算符的每个条件都必须满足。 }
     - text: { en: It leaves only the Service, zh-CN: 只退出 Service }

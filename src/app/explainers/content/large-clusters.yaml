@@ -6,7 +6,7 @@ wordings:
   zh-CN: [一个集群最多能有多少节点, 控制平面如何扩展, 空闲节点会带来多少负载, etcd 成员越多越快吗, 大规模集群的瓶颈在哪里]
 answer:
   en: Every machine keeps reporting to one office, so the work there grows with each machine, even an idle one. That office is the control plane, whose API servers can be multiplied, but whose scheduler and database cannot share their work. Kubernetes is designed for up to 5,000 nodes and 150,000 pods.
-  zh-CN: 每台机器都要不停地向同一个管理处汇报，所以机器越多，那里就越忙，哪怕机器闲着也一样。这个管理处就是控制平面：API 服务器可以增加，调度器和数据库的工作却无法分摊。Kubernetes 的设计上限是 5000 个节点、15 万个 Pod。
+  zh-CN: 每台机器都要不停地向同一个管理处汇报，所以机器越多，管理处就越忙，哪怕机器闲着也一样。这个管理处就是控制平面：API 服务器可以增加，调度器和数据库的工作却无法分摊。Kubernetes 的设计上限是 5000 个节点、15 万个 Pod。
 
 cluster: { nodes: 2, controlPlanes: 3 }
 setup:
@@ -47,7 +47,7 @@ stops:
   - name: { en: Only changes are sent, zh-CN: 只发送变化 }
     text:
       en: Nodes must also learn what to run. If each kept asking, the pile would be far higher. Instead, a node keeps a **watch** open, a connection on which [the API server](#load-server) sends only the changes that concern it. We start one program, in a **pod**, and only [one node](#load-nodes) hears of it. But a **Service**, a common address for pods, must work everywhere, so every node is told.
-      zh-CN: 节点还得知道自己该运行什么。如果每个节点都反复来问，消息会多得多。所以节点保持着一条**监视**连接，[API 服务器](#load-server)只通过它推送与该节点有关的变化。我们启动一个 **Pod** 来运行程序，只有[一个节点](#load-nodes)收到了消息。而 **Service** 是一组 Pod 的共同地址，必须处处可用，所以每个节点都会收到通知。
+      zh-CN: 节点还得知道自己该运行什么。如果每个节点都反复来问，消息会多得多。所以节点保持着一条**监视**连接，[API 服务器](#load-server)只通过这条连接推送与该节点有关的变化。我们启动一个 **Pod** 来运行程序，只有[一个节点](#load-nodes)收到了消息。而 **Service** 是一组 Pod 的共同地址，必须处处可用，所以每个节点都会收到通知。
     keywords: [watch, polling, 轮询]
     label: { en: Start a pod, zh-CN: 启动一个 Pod }
     do:
@@ -74,7 +74,7 @@ stops:
   - name: { en: API servers can be added, zh-CN: API 服务器可以增加 }
     text:
       en: An API server keeps no data of its own, so several can work side by side. This cluster has three, of which we had stopped two. We start a second, and double the nodes. [The new nodes](#load-nodes) connect to the server with the fewest clients, so [the first one’s pile](#load-server) stays about as high as it was. Joining takes many messages, but a minute later the two piles are even.
-      zh-CN: API 服务器自己不保存数据，所以可以多个同时工作。这个集群有三个，之前我们停掉了其中两个。现在启动第二个，再把节点增加一倍。[新节点](#load-nodes)会连到客户端最少的服务器上，所以[第一个服务器的消息](#load-server)基本没有变多。节点加入时消息很多，但一分钟后两边就差不多了。
+      zh-CN: API 服务器自己不保存数据，所以多个实例可以同时工作。这个集群有三个实例，之前我们停掉了其中两个。现在启动第二个，再把节点增加一倍。[新节点](#load-nodes)会连到客户端最少的服务器上，所以[第一个服务器的消息](#load-server)基本没有变多。节点加入时消息很多，但一分钟后两个服务器的消息量就差不多了。
     do:
       - fault: { type: componentStart, component: kube-apiserver/cp-2 }
       - fault: { type: nodeAdd, node: { name: node-5 } }
@@ -93,7 +93,7 @@ stops:
   - name: { en: One scheduler works, zh-CN: 只有一个调度器在工作 }
     text:
       en: Not every part can share its work. The **scheduler** chooses a node for each new pod, and two of them could give away the same free room. So of [our three](kube-scheduler/*), only the one with the star works. The others are **standbys**, which wait in case it fails. We ask for three more pods, and that one scheduler places them all, one after another.
-      zh-CN: 并不是每个组件都能分摊工作。**调度器**负责给每个新 Pod 挑选节点，如果两个同时工作，就可能把同一份资源分出去两次。所以[三个调度器](kube-scheduler/*)里只有带星号的那个在工作，其余的是**备用实例**，等它出故障才接手。我们再加三个 Pod，它们全由这一个调度器逐个安排。
+      zh-CN: 并不是每个组件都能分摊工作。**调度器**负责给每个新 Pod 挑选节点，如果两个同时工作，就可能把同一份资源分出去两次。所以[三个调度器](kube-scheduler/*)里只有带星号的那个在工作，其余的是**备用实例**，只在它出故障时才接手。我们再加三个 Pod，全都由这一个调度器逐个安排。
     keywords: [standby]
     poll:
       question: { en: 'Three schedulers run, and three new pods need a node. How many schedulers place them?', zh-CN: 三个调度器都在运行，有三个新 Pod 等着分配节点。会有几个调度器来处理？ }
@@ -106,7 +106,7 @@ stops:
         - en: Even two schedulers working at once could give the same free room to different pods.
           zh-CN: 哪怕只有两个调度器同时工作，也可能把同一份资源分给不同的 Pod。
         - en: The extra schedulers do not share the work. They only wait in case the working one fails.
-          zh-CN: 多出来的调度器并不分摊工作，只在当前那个出故障时才接手。
+          zh-CN: 多出来的调度器并不分摊工作，只在正在工作的调度器出故障时才接手。
     do:
       - fault: { type: componentStart, component: kube-apiserver/cp-3 }
       - run: kubectl create deployment shop --image=nginx:1.27 --replicas=3
@@ -124,7 +124,7 @@ stops:
   - name: { en: One database for all, zh-CN: 大家共用一个数据库 }
     text:
       en: In the end every change, and every heartbeat, is written to one database, [etcd](etcd/*). Each of its three members keeps all the data, and a write counts only once a **majority** has it. We stop one member and save a setting, which the other two must both store. More members make etcd safer, but no faster. So beyond a few thousand nodes, people build several clusters.
-      zh-CN: 所有的变化，包括每一次心跳，最后都要写进同一个数据库 [etcd](etcd/*)。它的三个成员各自保存全部数据，一次写入要等**多数**成员都存好才算数。我们停掉一个成员，再保存一项设置，剩下的两个都得把它存下来。成员多了，etcd 会更可靠，却不会更快。所以节点超过几千个时，通常会改用多个集群。
+      zh-CN: 所有的变化，包括每一次心跳，最后都要写进同一个数据库 [etcd](etcd/*)。它的三个成员各自保存全部数据，一次写入要等**多数**成员都存好才算数。我们停掉一个成员，再保存一项设置，剩下的两个成员都得写入这项设置。成员多了，etcd 会更可靠，却不会更快。所以节点超过几千个时，通常会改用多个集群。
     keywords: [majority, scalability, 可扩展性]
     do:
       - fault: { type: componentStop, component: etcd/cp-3 }
@@ -154,8 +154,8 @@ quiz:
       because: { en: Each member stores every write., zh-CN: 每个成员都要保存每一次写入。 }
     - text: { en: The API server, zh-CN: API 服务器 }
       right: true
-      because: { en: 'It keeps no data, so any copy can answer any client.', zh-CN: 它不保存数据，任何一个实例都能响应任何客户端。 }
+      because: { en: 'It keeps no data, so any copy can answer any client.', zh-CN: API 服务器不保存数据，任何一个实例都能响应任何客户端。 }
     - text: { en: The scheduler, zh-CN: 调度器 }
-      because: { en: 'Only one works, and the others wait.', zh-CN: 只有一个在工作，其余的都在等待。 }
+      because: { en: 'Only one works, and the others wait.', zh-CN: 只有一个调度器在工作，其余的都在等待。 }
 lesson: high-availability
 docs: /docs/setup/best-practices/cluster-large/

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [如何收集集群的日志, EFK 日志方案的原理, 容器日志保存在哪里, 如何监控 Kubernetes 集群, metrics-server 的作用, Heapster 是什么, 如何查看 Pod 的资源用量]
 answer:
   en: Each machine keeps what its programs print, and measures what they use. To keep a container’s log for longer, an agent on every node, such as Fluentd, ships it to a store such as Elasticsearch. Each kubelet also measures CPU and memory, and metrics-server collects the latest values for `kubectl top` and autoscalers.
-  zh-CN: 每台机器都会保存程序的输出，并测量程序的资源用量。容器的日志要长期保存，就在每个节点上运行 Fluentd 等采集程序，把日志送到 Elasticsearch 等存储中。CPU 和内存用量由各节点的 kubelet 测量，metrics-server 汇总最新值，供 `kubectl top` 和自动扩缩使用。
+  zh-CN: 每台机器都会保存程序的输出，并测量程序的资源用量。要长期保存容器日志，可以在每个节点上运行 Fluentd 等采集程序，把日志送到 Elasticsearch 等存储中。CPU 和内存用量由各节点的 kubelet 测量，metrics-server 汇总最新值，供 `kubectl top` 和自动扩缩使用。
 
 cluster: { nodes: 2 }
 files:
@@ -56,7 +56,7 @@ stops:
   - name: { en: A log is a file on a node, zh-CN: 日志是节点上的文件 }
     text:
       en: A payment has failed, and you want to know what the program said. It only prints, to its **standard output**, and the container runtime writes each line into [a file on the node](#logs-file). Watch us ask for the log of [the pod](pods/default/pay) `pay`. The kubelet, the agent on [its node](#logs-node-node-2), reads that file and returns [the line](#chapter-output).
-      zh-CN: 一笔付款失败了，你想知道程序当时的输出。程序只管往**标准输出**打印，容器运行时会把每一行写进[节点上的文件](#logs-file)。看，我们查看 [pay 这个 Pod](pods/default/pay) 的日志：[它所在节点](#logs-node-node-2)的代理程序 kubelet 读取该文件，返回了[这一行](#chapter-output)。
+      zh-CN: 一笔付款失败了，你想知道程序当时的输出。程序只管往**标准输出**打印，容器运行时会把每一行写进[节点上的文件](#logs-file)。看，我们查看 [pay 这个 Pod](pods/default/pay) 的日志：[所在节点](#logs-node-node-2)的代理程序 kubelet 读取该文件，返回了[这一行](#chapter-output)。
     keywords: [stdout, kubectl logs]
     do:
       - apply: shop.yaml
@@ -82,14 +82,14 @@ stops:
     subject: [logCollector]
     says:
       en: A Fluentd on each node copies the lines to Elasticsearch, where one search finds them all.
-      zh-CN: 各节点的 Fluentd 把日志复制到 Elasticsearch，在一处就能查到全部。
+      zh-CN: 各节点的 Fluentd 把日志复制到 Elasticsearch，在一处就能查到全部日志。
     goal: &stored
       output: { of: 'kubectl exec -n logging elasticsearch-0 -- curl -s localhost:9200/_search?q=declined', contains: card declined }
 
   - name: { en: The pod is gone, zh-CN: Pod 消失之后 }
     text:
       en: You often need a log most when its pod has gone. We delete `pay`, and its file on [node-2](#logs-node-node-2) goes with it. `kubectl logs` now gives [an error](#chapter-output), because it knows nothing of Elasticsearch. But [the copied line](#logs-hit:pod=pay) is still there for anyone who searches.
-      zh-CN: 最需要日志的时候，Pod 往往已经不在了。我们删除 `pay`，它在 [node-2](#logs-node-node-2) 上的文件也随之消失。`kubectl logs` 只能[报错](#chapter-output)，因为它并不知道 Elasticsearch 的存在。但[复制过去的那一行](#logs-hit:pod=pay)还在，照样查得到。
+      zh-CN: 最需要日志的时候，Pod 往往已经不在了。我们删除 `pay`，它在 [node-2](#logs-node-node-2) 上的文件也随之消失。`kubectl logs` 只能[报错](#chapter-output)，因为它并不知道 Elasticsearch 的存在。但[复制过去的那行日志](#logs-hit:pod=pay)还在，照样查得到。
     poll:
       question: { en: We delete the pod pay. What does kubectl logs show then?, zh-CN: 删除 pay 这个 Pod 之后，kubectl logs 会显示什么？ }
       options:
@@ -117,7 +117,7 @@ stops:
   - name: { en: Where metrics come from, zh-CN: 指标从哪里来 }
     text:
       en: Logs say what happened, while **metrics** say how much is being used. [Each kubelet](#metrics-kubelet) measures its containers with cAdvisor, and [metrics-server](#metrics-server) collects the numbers every 15 seconds. Its predecessor, Heapster, was retired in Kubernetes 1.13. We have installed a dashboard, and start a busy pod. [Its CPU use](#usage-chart-cpu) reaches its limit of 600m, or 0.6 cores.
-      zh-CN: 日志记录发生了什么，**指标**则反映用了多少资源。[每个 kubelet](#metrics-kubelet) 用 cAdvisor 测量容器，[metrics-server](#metrics-server) 每 15 秒汇总一次；它的前身 Heapster 已在 Kubernetes 1.13 退役。Dashboard 已经装好，我们启动一个繁忙的 Pod，[它的 CPU 用量](#usage-chart-cpu)达到了限制值 600m，即 0.6 核。
+      zh-CN: 日志说明发生了什么，**指标**则反映用了多少资源。[每个 kubelet](#metrics-kubelet) 用 cAdvisor 测量容器，[metrics-server](#metrics-server) 每 15 秒汇总一次（其前身 Heapster 已在 Kubernetes 1.13 退役）。Dashboard 已经装好，我们启动一个繁忙的 Pod，[它的 CPU 用量](#usage-chart-cpu)达到了限制值 600m，即 0.6 核。
     keywords: [Heapster, cAdvisor, monitoring, 监控]
     do:
       - apply: dashboard.yaml
@@ -135,7 +135,7 @@ stops:
   - name: { en: Who reads the metrics, zh-CN: 谁在使用指标 }
     text:
       en: '[Autoscalers](#metrics-autoscaler) and [kubectl top](#metrics-top) ask [the API server](#metrics-api), which passes the question to [metrics-server](#metrics-server). That is an add-on, and many clusters start without it. It keeps only the latest values, so for a long history and alerts you add a monitoring system such as **Prometheus**, which is not simulated here.'
-      zh-CN: '[自动扩缩器](#metrics-autoscaler)和 [kubectl top](#metrics-top) 向 [API 服务器](#metrics-api)查询，后者再转给 [metrics-server](#metrics-server)。这是个插件，很多集群默认没有安装。它只保留最新的数值，要看长期历史、做告警，还得用 **Prometheus** 等监控系统，这里没有模拟。'
+      zh-CN: '[自动扩缩器](#metrics-autoscaler)和 [kubectl top](#metrics-top) 向 [API 服务器](#metrics-api)查询，后者再转给 [metrics-server](#metrics-server)。metrics-server 是插件，很多集群默认没有安装。它只保留最新的数值，要看长期历史、做告警，还得用 **Prometheus** 等监控系统，这里没有模拟。'
     keywords: [kubectl top, Metrics API not available]
     label: { en: With metrics-server, zh-CN: 有 metrics-server }
     do:
@@ -175,8 +175,8 @@ quiz:
       because: { en: Fluentd follows only the files that hold what containers print., zh-CN: Fluentd 只读取保存容器输出的那些文件。 }
     - text: { en: Only in that file, zh-CN: 只在该文件里 }
       right: true
-      because: { en: 'To collect them, make it print, or add a sidecar container that prints the file.', zh-CN: 要收集它们，得改为打印到标准输出，或者加一个边车容器代为输出。 }
+      because: { en: 'To collect them, make it print, or add a sidecar container that prints the file.', zh-CN: 要收集这些日志，得让应用打印到标准输出，或者加一个边车容器代为输出。 }
     - text: { en: In that file and in kubectl logs, zh-CN: 该文件和 kubectl logs 里 }
-      because: { en: It shows only standard output and standard error., zh-CN: 它只显示标准输出和标准错误。 }
+      because: { en: It shows only standard output and standard error., zh-CN: 该命令只显示标准输出和标准错误。 }
 lesson: cluster-logging
 docs: /docs/concepts/cluster-administration/logging/

@@ -150,7 +150,7 @@ stops:
     subject: [pods/default/whole-shop-*]
     says:
       en: Three copies of search mean three whole shops, and each takes most of a machine.
-      zh-CN: 搜索要三个副本，就得运行三套网店，每套都占大半台机器。
+      zh-CN: 搜索要三个副本，就得运行三套网店，每套都要占用大半台机器。
     goal:
       objects: { kind: deployment, name: whole-shop, where: { status.readyReplicas: 3 } }
     measures:
@@ -164,7 +164,7 @@ stops:
   - name: { en: One bug stops everything, zh-CN: 一处出错，全部停摆 }
     text:
       en: The people who write the reviews release version 2, with a bug that crashes the program after a few seconds. It is the same program that searches and takes payments. So [every copy](pods/default/whole-shop-*) goes down again and again. At the shop’s address, its **Service**, [visitors](#lanes) who only wanted to pay are turned away too.
-      zh-CN: 负责评论的同事发布了第 2 版，里面有个错误，程序运行几秒就会崩溃。可搜索和结账也在这个程序里。于是[每个副本](pods/default/whole-shop-*)都反复崩溃。只想付款的[访客](#lanes)来到网店的地址（**Service**），也被挡在了门外。
+      zh-CN: 负责评论的同事发布了第 2 版，里面有个错误，程序运行几秒就会崩溃。可搜索和结账也在这个程序里。于是[每个副本](pods/default/whole-shop-*)都反复崩溃。只想付款的[访客](#lanes)来到网店的地址（**Service**），同样被挡在了门外。
     do:
       - visitors: { service: whole-shop, rate: 5 }
       - apply: shop.yaml
@@ -198,20 +198,20 @@ stops:
     subject: [pods/default/search-*]
     says:
       en: Only search is copied, so the same machines have room to spare.
-      zh-CN: 只给搜索加副本，同样的机器还有不少余量。
+      zh-CN: 只给搜索加副本，机器没变，却还有不少余量。
     goal:
       objects: { kind: pods, count: 5, where: { 'status.conditions[type=Ready].status': 'True' } }
     measures:
       running: { output: 'kubectl get deployment search -o jsonpath={.status.readyReplicas}' }
     results:
-      - says: { en: 'The same machines run $SEEN(running|copy|copies) of search, at one CPU each.', zh-CN: 同样的机器运行着 $SEEN(running) 个搜索副本，各占 1 个 CPU。 }
+      - says: { en: 'The same machines run $SEEN(running|copy|copies) of search, at one CPU each.', zh-CN: 还是这些机器，却运行着 $SEEN(running) 个搜索副本，各占 1 个 CPU。 }
 
   - name: { en: The same bug again, zh-CN: 同样的错误再来一次 }
     text:
       en: Each program is also updated alone. The same faulty version 2 now replaces only [reviews](pods/default/reviews-*), and only that crashes. [Search](pods/default/search-*) and [checkout](pods/default/checkout-*) were not even restarted, and [the visitors](#lanes) go on paying.
-      zh-CN: 每个程序也可以单独更新。同样有错的第 2 版，这次只替换了[评论](pods/default/reviews-*)，崩溃的也只有它。[搜索](pods/default/search-*)和[结账](pods/default/checkout-*)连重启都不用，[访客](#lanes)照常付款。
+      zh-CN: 每个程序也可以单独更新。这次发布同样有错的第 2 版，只替换了[评论](pods/default/reviews-*)，崩溃的也只有它。[搜索](pods/default/search-*)和[结账](pods/default/checkout-*)连重启都不用，[访客](#lanes)照常付款。
     poll:
-      question: { en: The reviews get the same bug again. What stops?, zh-CN: 评论部分又出了同样的错误，哪些会停？ }
+      question: { en: The reviews get the same bug again. What stops?, zh-CN: 评论部分又出了同样的错误，哪些程序会停止？ }
       options:
         - { en: The whole shop, zh-CN: 整个网店 }
         - { en: Only the reviews, zh-CN: 只有评论 }
@@ -241,7 +241,7 @@ stops:
   - name: { en: Calls can fail, zh-CN: 调用可能失败 }
     text:
       en: Splitting has a price. Checkout needs the prices from search. In the monolith that call stayed inside one program, but now it crosses the network. We repair the reviews, and stop [search](deployments.apps/default/search). [Checkout](deployments.apps/default/checkout) is healthy, and yet its visitors get errors. So each program must be written to expect calls that fail.
-      zh-CN: 拆分是有代价的。结账需要向搜索查询价格。在单体应用里，这只是程序内部的调用，现在却要经过网络。我们修好评论，再停掉[搜索](deployments.apps/default/search)。[结账](deployments.apps/default/checkout)本身没有问题，它的访客却收到了错误。所以每个程序都得为调用失败做好准备。
+      zh-CN: 拆分是有代价的。结账需要向搜索查询价格。在单体应用里，这只是程序内部的调用，现在却要经过网络。我们修好评论，再停掉[搜索](deployments.apps/default/search)。[结账](deployments.apps/default/checkout)本身没有问题，来结账的访客却遇到了错误。所以每个程序都得为调用失败做好准备。
     label: { en: Stop search, zh-CN: 停掉搜索 }
     do:
       - run: kubectl delete deployment reviews
@@ -265,7 +265,7 @@ stops:
         subject: [deployments.apps/default/checkout, visitorWindow]
         says:
           en: Checkout does not call the reviews, so its visitors notice nothing.
-          zh-CN: 结账不调用评论，所以它的访客毫无察觉。
+          zh-CN: 结账不调用评论，所以来结账的访客毫无察觉。
         goal:
           traffic: { service: checkout, failed: { max: 0 } }
 
@@ -303,7 +303,7 @@ quiz:
     zh-CN: 一个团队把单体应用拆成了十个微服务。哪个问题是新出现的？
   options:
     - text: { en: A busy part needs more copies than before, zh-CN: 繁忙的部分需要比以前更多的副本 }
-      because: { en: 'It needs as many as before, and each is smaller.', zh-CN: 副本数和以前一样，而且每个更小了。 }
+      because: { en: 'It needs as many as before, and each is smaller.', zh-CN: 副本数和以前一样，而且每个副本更小了。 }
     - text: { en: Each release restarts every part, zh-CN: 每次发布都要重启所有部分 }
       because: { en: That was true of the monolith. Now each part is released alone., zh-CN: 那是单体应用的问题，现在各部分可以单独发布。 }
     - text: { en: A call between parts can fail, zh-CN: 各部分之间的调用可能失败 }

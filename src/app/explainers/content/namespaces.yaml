@@ -6,7 +6,7 @@ wordings:
   zh-CN: [命名空间的作用, 集群默认有哪些命名空间, 多个团队如何共用集群, 什么是资源配额 ResourceQuota, 不同命名空间的 Pod 能互通吗, 哪些资源不属于命名空间, 如何限制命名空间的 CPU 和内存]
 answer:
   en: It separates the names, budgets and permissions of teams or projects, but not their network or their machines. An object’s name need be unique only within its namespace, and quotas and permissions can be set for each. Some objects, such as nodes and PersistentVolumes, belong to no namespace.
-  zh-CN: 它把各团队或项目的对象名、配额和权限分开，但既不隔离网络，也不隔离机器。对象的名字只需在命名空间（Namespace）内唯一，配额和权限也可以按命名空间设置。节点、PV 等对象不属于任何命名空间。
+  zh-CN: 命名空间把各团队或项目的对象名、资源额度和权限分开，但既不隔离网络，也不隔离机器。对象的名字只需在所属的命名空间（Namespace）内唯一，配额和权限也可以按命名空间设置。节点、PV 等对象不属于任何命名空间。
 
 cluster: { nodes: 2 }
 files:
@@ -78,7 +78,7 @@ stops:
   - name: { en: Separate names, zh-CN: 名字互不冲突 }
     text:
       en: The first thing that a namespace separates is names. `prod` already has [a pod called web](pods/prod/web), and we create another, choosing its namespace with `-n`. The name is taken in `prod`, but free in [dev](#cluster-namespace:name=dev). That is why the same files can be used for testing and for production.
-      zh-CN: 命名空间首先隔开的是名字。`prod` 里已经有[一个叫 web 的 Pod](pods/prod/web)，我们再建一个同名的，用 `-n` 指定命名空间。这个名字在 `prod` 里已被占用，在 [dev](#cluster-namespace:name=dev) 里却还能用。正因如此，同一套文件既能部署测试环境，也能部署生产环境。
+      zh-CN: 命名空间首先隔开的是名字。`prod` 里已经有[一个叫 web 的 Pod](pods/prod/web)，我们再建一个同名的 Pod，用 `-n` 指定命名空间。这个名字在 `prod` 里已被占用，在 [dev](#cluster-namespace:name=dev) 里却还能用。正因如此，同一套文件既能部署测试环境，也能部署生产环境。
     keywords: [AlreadyExists, already exists, 同名]
     label: { en: in dev, zh-CN: 建在 dev }
     do:
@@ -126,7 +126,7 @@ stops:
     play: [namespace_quota, refused]
     says:
       en: dev has used up its quota, so the Deployment gets only one of its three pods.
-      zh-CN: dev 的配额已用完，Deployment 想要三个 Pod，只得到一个。
+      zh-CN: dev 的配额已用完，Deployment 需要三个 Pod，却只建出一个。
     goal:
       - objects: { kind: pods, namespace: dev, count: 3 }
       - objects: { kind: deployment, namespace: dev, name: batch, where: { status.readyReplicas: 1 } }
@@ -136,10 +136,10 @@ stops:
       hard: { output: 'kubectl get resourcequota budget -n dev -o jsonpath={.spec.hard.pods}' }
     results:
       - seen: { hard: 1 }
-        says: { en: 'The Deployment gets no pod. The two older pods stay, because a quota removes nothing.', zh-CN: Deployment 一个 Pod 也得不到。原有的两个 Pod 还在，因为配额不会删除已有的对象。 }
+        says: { en: 'The Deployment gets no pod. The two older pods stay, because a quota removes nothing.', zh-CN: Deployment 一个 Pod 也建不出来。原有的两个 Pod 还在，因为配额不会删除已有的对象。 }
       - seen: { ready: $KNOB(replicas) }
         says: { en: 'The Deployment is complete, and dev uses $SEEN(used) of its $SEEN(hard) pods.', zh-CN: Deployment 的副本齐了，dev 的 $SEEN(hard) 个名额用了 $SEEN(used) 个。 }
-      - says: { en: 'The quota is used up, and the Deployment has only $SEEN(ready) of $KNOB(replicas).', zh-CN: 配额已用完，Deployment 想要 $KNOB(replicas) 个 Pod，只得到 $SEEN(ready) 个。 }
+      - says: { en: 'The quota is used up, and the Deployment has only $SEEN(ready) of $KNOB(replicas).', zh-CN: 配额已用完，Deployment 需要 $KNOB(replicas) 个 Pod，却只建出 $SEEN(ready) 个。 }
     turn:
       ask: { en: 'run three replicas with the smallest quota that allows them.', zh-CN: 用尽可能小的配额，让三个副本都运行起来。 }
       seen: { ready: 3, hard: 5 }
@@ -181,7 +181,7 @@ stops:
   - name: { en: Deleted together, zh-CN: 一起删除 }
     text:
       en: 'When the experiment is over, we delete the namespace `dev`. Everything in it goes too, the pods and the quota alike, and kubectl does not ask first. [prod](#cluster-namespace:name=prod) is untouched. So are the nodes, because they are **cluster-scoped**: they belong to the whole cluster, and to no namespace.'
-      zh-CN: 实验做完，我们删除命名空间 `dev`。里面的 Pod 和配额全都随之删除，kubectl 也不会先问一声。[prod](#cluster-namespace:name=prod) 毫发无损。节点同样不受影响，因为它是**集群作用域**的对象，不属于任何命名空间。
+      zh-CN: 实验做完，我们删除命名空间 `dev`。里面的 Pod 和配额全都随之删除，kubectl 也不会先问一声。[prod](#cluster-namespace:name=prod) 毫发无损。节点同样不受影响，因为节点是**集群作用域**的对象，不属于任何命名空间。
     aside:
       en: Some tutorials say that every resource belongs to a namespace. Nodes, PersistentVolumes and ClusterRoles do not.
       zh-CN: 有些教程说，所有资源都属于某个命名空间。其实节点、PersistentVolume 和 ClusterRole 都不属于任何命名空间。

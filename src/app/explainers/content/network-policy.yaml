@@ -140,7 +140,7 @@ stops:
   - name: { en: Open by default, zh-CN: 默认全部放行 }
     text:
       en: 'Only [your shop](pods/default/shop) should be able to call [your back end](pods/default/api), an API. Watch [an unrelated pod](pods/default/guest) try: the API answers, because the pod network starts out open, even between namespaces. Anyone who broke into one pod could reach all the others in the same way.'
-      zh-CN: 你的[后端 API](pods/default/api) 本来只该让[网店](pods/default/shop)调用。看看[一个不相干的 Pod](pods/default/guest) 来访问会怎样：API 照样响应，因为 Pod 网络一开始是完全开放的，跨命名空间也不例外。也就是说，只要一个 Pod 被入侵，入侵者就能访问其余的。
+      zh-CN: 你的[后端 API](pods/default/api) 本来只该让[网店](pods/default/shop)调用。看看[一个不相干的 Pod](pods/default/guest) 来访问会怎样：API 照样响应，因为 Pod 网络一开始是完全开放的，跨命名空间也不例外。也就是说，只要一个 Pod 被入侵，入侵者就能访问其余所有 Pod。
     do:
       - &fromGuest
         run: kubectl exec guest -- wget -qO- -T 3 api
@@ -156,7 +156,7 @@ stops:
   - name: { en: Isolate a pod, zh-CN: 隔离一个 Pod }
     text:
       en: 'A **NetworkPolicy** selects pods by their labels, and lists the connections that they may have. Ours selects the API and covers **ingress**, which means incoming connections, but it lists none. The view draws this as [a wall](#cluster-policy). Now even the call from [the shop](pods/default/shop) times out. Only the API’s own node can still connect, as the kubelet does for its probes. To deny by default, write `podSelector: {}`, which selects every pod in the namespace.'
-      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，视图中把它画成[一堵墙](#cluster-policy)。现在连[网店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，它会选中命名空间里的所有 Pod。'
+      zh-CN: '**NetworkPolicy** 按标签选中 Pod，再列出允许哪些连接。这条策略选中了 API，管的是**入站**（Ingress）方向，却一条连接也没有列出，在视图中显示为[一堵墙](#cluster-policy)。现在连[网店](pods/default/shop)的请求也超时了。只有 API 所在的节点仍能连进来，比如 kubelet 执行探针时。要想默认拒绝，就写 `podSelector: {}`，这样会选中命名空间里的所有 Pod。'
     keywords: [default deny, deny all, podSelector, download timed out, 默认拒绝]
     label: { en: only the API, zh-CN: 只选中 API }
     do:
@@ -188,7 +188,7 @@ stops:
         play: [policy_closedIngress]
         says:
           en: The empty selector isolates all three pods, and any that join the namespace later.
-          zh-CN: 空的选择算符隔离了全部三个 Pod，这个命名空间里以后新建的也不例外。
+          zh-CN: 空的选择算符隔离了全部三个 Pod，这个命名空间里以后新建的 Pod 也不例外。
         goal:
           - *dropped
           - objects: { kind: networkpolicies, name: deny-all, where: { spec.podSelector.matchLabels: { exists: false } } }
@@ -196,7 +196,7 @@ stops:
   - name: { en: A second policy, zh-CN: 第二条策略 }
     text:
       en: 'We add a second policy, which makes [an opening](#cluster-policy) for pods labelled `app=shop`. It names the pod’s port, 8080, and not the Service’s. The two policies cannot conflict, because rules only ever allow: one matching rule is enough, and the reply may always return.'
-      zh-CN: 再加一条策略，给带 `app=shop` 标签的 Pod 开[一个口子](#cluster-policy)。端口要写 Pod 的 8080，而不是 Service 的端口。两条策略不会冲突，因为规则只有“允许”一种：只要有一条匹配就放行，响应也总能返回。
+      zh-CN: 再加一条策略，给带 `app=shop` 标签的 Pod 开[一个口子](#cluster-policy)。端口要写 Pod 的 8080，而不是 Service 的端口。两条策略不会冲突，因为规则只有“允许”一种：只要匹配一条规则，连接就会放行，响应也总能返回。
     keywords: [allow list, 白名单]
     poll:
       question: { en: 'One policy allows nothing, and another allows the shop. Does its call pass?', zh-CN: 一条策略什么都不放行，另一条放行网店。网店的请求能通过吗？ }
@@ -233,13 +233,13 @@ stops:
         play: [policy_someIngress]
         says:
           en: No rule matches the guest’s label, so its call still times out.
-          zh-CN: 没有规则匹配 guest 的标签，它的请求仍然超时。
+          zh-CN: 没有规则匹配 guest 的标签，所以请求仍然超时。
         goal: *dropped
 
   - name: { en: Who enforces it, zh-CN: 由谁来执行 }
     text:
       en: 'Kubernetes itself only stores policies. The **network plugin**, here Calico, turns them into packet filters on each node. We follow a packet from [the guest](pods/default/guest): it travels all the way to node-2, and [is dropped there](#cluster-leg-policy). With a plugin that has no such filters, such as Flannel on its own, policies silently do nothing.'
-      zh-CN: Kubernetes 自己只保存策略，由**网络插件**（这里是 Calico）把它变成各节点的过滤规则。跟踪 [guest](pods/default/guest) 发出的数据包：它一路到达 node-2，才[在那里被丢弃](#cluster-leg-policy)。如果插件没有这项功能，比如单独使用的 Flannel，策略就不起作用，也不会报错。
+      zh-CN: Kubernetes 自己只保存策略，**网络插件**（这里是 Calico）负责把策略变成各节点的过滤规则。跟踪 [guest](pods/default/guest) 发出的数据包：它一路到达 node-2，才[在那里被丢弃](#cluster-leg-policy)。如果插件没有这项功能，比如单独使用的 Flannel，策略就不起作用，也不会报错。
     keywords: [Calico, policy has no effect, 策略不生效]
     do: [*fromGuest]
     view: { name: cluster, layers: [labels, pod-network], without: [lanes, addresses] }
@@ -290,7 +290,7 @@ stops:
   - name: { en: Which pod to select, zh-CN: 该选中哪个 Pod }
     text:
       en: We start afresh, and add [a payments server](pods/default/payments). An ingress policy puts [its wall](#cluster-policy) around the pods that it selects, not around those in its rules. At first, ours has them the wrong way round.
-      zh-CN: 清掉之前的策略，再加一个[支付服务器](pods/default/payments)。入站策略的[墙](#cluster-policy)围住的是它选中的 Pod，而不是规则里提到的 Pod。起初，这条策略把两者写反了。
+      zh-CN: 清掉之前的策略，再加一个[支付服务器](pods/default/payments)。入站策略的[墙](#cluster-policy)围住的是被策略选中的 Pod，而不是规则里提到的 Pod。起初，这条策略把两者写反了。
     knobs:
       - name: selected
         label: { en: The policy selects, zh-CN: 策略选中 }
@@ -350,7 +350,7 @@ quiz:
   options:
     - text: { en: Every pod, zh-CN: 所有 Pod }
       right: true
-      because: { en: 'No policy selects `cache`, so it is not isolated.', zh-CN: 没有策略选中 `cache`，它就没有被隔离。 }
+      because: { en: 'No policy selects `cache`, so it is not isolated.', zh-CN: 没有策略选中 `cache`，所以它不受隔离。 }
     - text: { en: Only api, zh-CN: 只有 api }
       because: { en: That rule applies only to connections into `db`., zh-CN: 那条规则只管进入 `db` 的连接。 }
     - text: { en: No pod at all, zh-CN: 哪个 Pod 都不能 }

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [pause 容器的作用, 什么是 infra 容器或根容器, 容器重启后 Pod 的 IP 为什么不变]
 answer:
   en: It holds on to the network address that a group of programs shares, so that they can restart without losing it. The pause (or infra) container starts first, and holds the pod’s network, IPC and UTS namespaces, which the other containers join. If the pod shares its process namespace, pause is also its PID 1, and clears away zombie processes.
-  zh-CN: 它替一组程序保管共用的网络地址，这样它们重启之后地址也不变。pause 容器（又叫 infra 容器）最先启动，持有 Pod 的网络、IPC 和 UTS 命名空间，供其他容器加入。如果 Pod 开启了进程命名空间共享，pause 还会充当 1 号进程，回收僵尸进程。
+  zh-CN: pause 替一组程序保管共用的网络地址，这样程序重启之后地址也不变。pause 容器（又叫 infra 容器）最先启动，持有 Pod 的网络、IPC 和 UTS 命名空间，供其他容器加入。如果 Pod 开启了进程命名空间共享，pause 还会充当 1 号进程，回收僵尸进程。
 
 cluster: { nodes: 1 }
 files:
@@ -67,7 +67,7 @@ stops:
   - name: { en: The sandbox, zh-CN: 沙箱 }
     text:
       en: pause and its namespaces are the pod’s [sandbox](#sandbox). An ordinary container can be replaced inside it, but a broken sandbox is thrown away with [everything in it](#sandbox-container). We kill a process, and call the old address again.
-      zh-CN: pause 连同它的命名空间合称 Pod 的[沙箱](#sandbox)。普通容器坏了，在沙箱里换一个就行；沙箱坏了，则要连同[里面的一切](#sandbox-container)推倒重来。我们杀死进程，再访问一次原来的地址。
+      zh-CN: pause 和它持有的命名空间合称 Pod 的[沙箱](#sandbox)。普通容器坏了，在沙箱里换一个就行；沙箱坏了，则要连同[里面的一切](#sandbox-container)推倒重来。我们杀死进程，再访问一次原来的地址。
     keywords: [SandboxChanged, Pod sandbox changed]
     poll:
       question: { en: What happens if we kill pause?, zh-CN: 杀死 pause 会怎样？ }
@@ -126,7 +126,7 @@ stops:
   - name: { en: A zombie, zh-CN: 僵尸进程 }
     text:
       en: A process that has ended remains as a **zombie** until its parent collects its exit code. If the parent is gone, that duty passes to the first process, **PID 1**. In Kubernetes 1.7 that could be pause, but since 1.8 each container has its own by default. We leave a short-lived process behind in `shell`. PID 1 there never collects it, so [the zombie](#process-sleep:state=Z) stays and uses up a process ID.
-      zh-CN: 进程结束后，要等父进程取走退出码才会消失，在此之前它就是**僵尸进程**。如果父进程先退出，就改归 **1 号进程**管。在 Kubernetes 1.7 里它可能是 pause，1.8 起默认每个容器各有 1 号进程。我们在 `shell` 里留下一个很快结束的进程，这里的 1 号进程从不回收，于是[僵尸](#process-sleep:state=Z)一直占着一个进程号。
+      zh-CN: 进程结束后，要等父进程取走退出码才会消失，在此之前它就是**僵尸进程**。如果父进程先退出，就改由 **1 号进程**回收。在 Kubernetes 1.7 里，1 号进程可能是 pause，1.8 起默认每个容器各有 1 号进程。我们在 `shell` 里留下一个很快结束的进程，这里的 1 号进程从不回收，于是[僵尸进程](#process-sleep:state=Z)一直占着一个进程号。
     keywords: [zombie, orphan, PID 1, 僵尸进程, 孤儿进程]
     do:
       - &orphan
@@ -138,14 +138,14 @@ stops:
     subject: [processInState:Z]
     says:
       en: PID 1 in shell is sleep, which collects no exit codes, so a zombie remains.
-      zh-CN: shell 里的 1 号进程是 sleep，它不回收子进程，于是留下了一个僵尸。
+      zh-CN: shell 里的 1 号进程是 sleep，它不回收子进程，于是留下了一个僵尸进程。
     goal: &zombie
       output: { of: kubectl exec web -c shell -- ps -o stat, matches: '(?m)^Z' }
 
   - name: { en: pause as PID 1, zh-CN: 让 pause 当 1 号进程 }
     text:
       en: With `shareProcessNamespace`, all containers of a pod have [one list of processes](#chapter-output), and [pause](#process-pause) is the only PID 1. Collecting exit codes is its second job. We create the pod again, and leave the same process behind. With that field, no zombie remains.
-      zh-CN: 打开 `shareProcessNamespace` 后，Pod 里的所有容器共用[一张进程表](#chapter-output)，[pause](#process-pause) 是唯一的 1 号进程，回收僵尸正是它的第二项职责。我们重建 Pod，再做一遍同样的实验：有了这个字段，就不会留下僵尸。
+      zh-CN: 打开 `shareProcessNamespace` 后，Pod 里的所有容器共用[一张进程表](#chapter-output)，[pause](#process-pause) 是唯一的 1 号进程，回收僵尸进程正是它的第二项职责。我们重建 Pod，再做一遍同样的实验：有了这个字段，就不会留下僵尸进程。
     keywords: [shareProcessNamespace]
     label: { en: Shared, zh-CN: 共享 }
     do:
@@ -163,7 +163,7 @@ stops:
     lines: 'shareProcessNamespace: true'
     says:
       en: With a shared process namespace, pause is PID 1, and no zombie remains.
-      zh-CN: 共享进程命名空间后，pause 是 1 号进程，没有留下僵尸。
+      zh-CN: 共享进程命名空间后，pause 是 1 号进程，没有留下僵尸进程。
     goal:
       - output: { of: 'kubectl exec web -c shell -- ps -o pid,comm', matches: '(?m)^ *1 +/?pause' }
       - not: *zombie
@@ -175,21 +175,21 @@ stops:
         lines: 'shareProcessNamespace: false'
         says:
           en: shell sees only its own processes, and the zombie, marked Z, is among them.
-          zh-CN: shell 只看得到自己的进程，标着 Z 的僵尸就在其中。
+          zh-CN: shell 只看得到自己的进程，其中就有标着 Z 的僵尸进程。
         goal: *zombie
 
 quiz:
   stop: 2
   ask:
     en: A pod declares one container, which crashes and is restarted five times. How many IP addresses has the pod had?
-    zh-CN: 一个 Pod 只声明了一个容器，它崩溃并重启了五次。这个 Pod 先后用过几个 IP 地址？
+    zh-CN: 一个 Pod 只声明了一个容器，该容器崩溃并重启了五次。这个 Pod 先后用过几个 IP 地址？
   options:
     - text: { en: One, zh-CN: 一个 }
       right: true
       because: { en: 'The address belongs to the sandbox, which pause has kept alive.', zh-CN: 地址属于沙箱，而沙箱一直由 pause 维持着。 }
     - text: { en: 'Six, one for each start', zh-CN: 六个，每次启动换一个 }
       because: { en: A restarted container joins the existing network namespace., zh-CN: 重启的容器加入的是原有的网络命名空间。 }
-    - text: { en: 'Two, because pause has its own', zh-CN: 两个，pause 自己还占一个 }
+    - text: { en: 'Two, because pause has its own', zh-CN: 两个，其中一个是 pause 的 }
       because: { en: 'pause and the container share one network namespace, and so one address.', zh-CN: pause 和应用容器共用一个网络命名空间，也就共用一个地址。 }
 lesson: pause-container
 docs: /docs/tasks/configure-pod-container/share-process-namespace/

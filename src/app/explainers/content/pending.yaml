@@ -12,7 +12,7 @@ wordings:
     - 0/3 nodes are available 是什么意思
 answer:
   en: Usually no machine has what it asks for, so it waits. Its FailedScheduling event counts the nodes for each reason. Make one node fit, and the scheduler tries again.
-  zh-CN: 多半是没有哪台机器满足它的要求，只好等着。FailedScheduling 事件会列出每种原因排除了几个节点。只要有节点符合要求，调度器就会自动重试。
+  zh-CN: 多半是没有哪台机器满足要求，Pod 只好等着。FailedScheduling 事件会列出每种原因排除了几个节点。只要有节点符合要求，调度器就会自动重试。
 cluster:
   nodes:
     - { name: node-1, labels: { disk: ssd }, taints: [ { key: team, value: data, effect: NoSchedule } ] }
@@ -113,14 +113,14 @@ stops:
   - name: { en: A second copy does not start, zh-CN: 第二个副本起不来 }
     text:
       en: Your site has one copy, and more visitors are on their way. You ask for a second. [The new pod](#decision-pod) wants a fast disk, and 2 CPUs reserved for it, its **CPU request**. Watch the scheduler try [each node](nodes//*).
-      zh-CN: 你的网站只有一个副本，访客却越来越多，于是你再加一个。[新的 Pod](#decision-pod) 需要高速磁盘，还要预留 2 个 CPU，这叫**资源请求**。看调度器怎样挨个检查[节点](nodes//*)。
+      zh-CN: 你的网站只有一个副本，访客却越来越多，于是你又加了一个副本。[新的 Pod](#decision-pod) 需要高速磁盘，还要预留 2 个 CPU，这叫**资源请求**。看调度器怎样挨个检查[节点](nodes//*)。
     do:
       - run: kubectl scale deployment site --replicas=2
     view: &decision { name: scheduling }
     subject: [podToPlace]
     says:
       en: Each node fails a different filter, so the new copy stays Pending.
-      zh-CN: 三个节点都没通过过滤，新副本只能 Pending。
+      zh-CN: 三个节点都没通过过滤，新副本只能处于 Pending。
     goal:
       objects: { kind: pods, selector: app=site, where: { 'status.conditions[type=PodScheduled].message': { contains: 0/3 nodes } }, count: 1 }
 
@@ -130,7 +130,7 @@ stops:
       zh-CN: 真实的集群没有图可看，调度器只在 Pod 里留下[一条消息](#chapter-output)，用 `kubectl describe pod` 也能看到。“0/3”表示三个节点都不合适。消息里有三个原因，找找各对应哪个[节点](nodes//*)。
     aside:
       en: “Affinity/selector” means the missing label. The rest only adds that **preemption**, removing less important pods, would not help.
-      zh-CN: “affinity/selector”指的是缺少的那个标签。最后一段补充说，即使**抢占**（preemption），即赶走不太重要的 Pod，也没用。
+      zh-CN: “affinity/selector”指的是缺少的那个标签。最后一段补充说，就算通过**抢占**（preemption）赶走不太重要的 Pod，也无济于事。
     keywords: [ FailedScheduling, 0/3 nodes are available, Insufficient cpu, Insufficient memory, Unschedulable ]
     do:
       - run: kubectl get pods -o 'jsonpath={..conditions[*].message}'
@@ -160,7 +160,7 @@ stops:
   - name: { en: Make room on one node, zh-CN: 在一个节点上腾出位置 }
     text:
       en: '`batch`, a colleague’s pod, holds half of [node-3](nodes//node-3), and its work is done. Delete it, and watch [the waiting copy](#board-queue).'
-      zh-CN: 同事的 Pod `batch` 占着 [node-3](nodes//node-3) 的一半，而它的活已经干完了。删掉它，看看[等待中的副本](#board-queue)会怎样。
+      zh-CN: 同事的 Pod `batch` 占着 [node-3](nodes//node-3) 的一半资源，而它的任务已经完成。删掉它，看看[等待中的副本](#board-queue)会怎样。
     poll:
       question:
         en: We delete batch. What else does the waiting copy need?
@@ -172,7 +172,7 @@ stops:
       right: 0
       whyNot:
         - en: A Pending pod is still waiting for a node, and the scheduler tries it again by itself when room is freed.
-          zh-CN: Pending 的 Pod 一直在等节点，一有空位，调度器就会自动重试。
+          zh-CN: Pending 的 Pod 一直在等节点，只要出现空位，调度器就会自动重试。
         - en: The pod has never started, so there is nothing to restart. It only needs one suitable node.
           zh-CN: 这个 Pod 还没启动过，谈不上重启。它只需要一个合适的节点。
     label: { en: Free the CPUs, zh-CN: 腾出 CPU }
@@ -192,7 +192,7 @@ stops:
         subject: [ nodes//node-1 ]
         says:
           en: The copy goes to node-1, which is now open to every other pod too.
-          zh-CN: 副本去了 node-1，不过其他 Pod 从此也都能进去了。
+          zh-CN: 副本去了 node-1，不过其他 Pod 从此也都能调度上去了。
         goal:
           objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: 1 }
 
@@ -200,7 +200,7 @@ stops:
     deeper: true
     text:
       en: Sometimes no node is at fault. `db` needs a disk, and [a request for one](persistentvolumeclaims/default/data) is a **PersistentVolumeClaim**, or claim. This one names a kind of disk, a **StorageClass**, that the cluster lacks. So the claim gets no disk, and `kubectl describe pod` calls it “unbound”. A Pending pod with no message at all means that no scheduler has seen it.
-      zh-CN: 有时问题不在节点。`db` 需要磁盘，[对磁盘的申请](persistentvolumeclaims/default/data)叫 **PVC**。磁盘的种类叫 **StorageClass**，而它要的那一种，集群里并没有。于是 PVC 得不到磁盘，`kubectl describe pod` 会显示“unbound”。如果 Pending 的 Pod 连一条消息都没有，说明没有调度器处理过它。
+      zh-CN: 有时问题不在节点。`db` 需要磁盘，[申请磁盘用的对象](persistentvolumeclaims/default/data)叫 **PVC**。磁盘的种类叫 **StorageClass**，而集群里没有这个 PVC 要的那一种。于是 PVC 得不到磁盘，`kubectl describe pod` 会显示“unbound”。如果 Pending 的 Pod 连一条消息都没有，说明没有调度器处理过它。
     keywords: [ pod has unbound immediate PersistentVolumeClaims ]
     do:
       - apply: db.yaml
@@ -217,7 +217,7 @@ stops:
     deeper: true
     text:
       en: Often it is the pod that asks for the wrong thing. [This one](#decision-pod) fits nowhere at first. Its **node selector** names the label that a node must have, here a type of disk. Each change creates it anew, and may uncover a node’s next reason.
-      zh-CN: 很多时候是 Pod 自己的要求不对。[这个 Pod](#decision-pod) 起初哪里都去不了。它用 **nodeSelector** 规定节点必须带有的标签，这里是磁盘的类型。每改一处，它就重新创建一次，下一个调度失败的原因可能随之显现。
+      zh-CN: 很多时候是 Pod 自己的要求不对。[这个 Pod](#decision-pod) 起初哪里都去不了。它用 **nodeSelector** 规定节点必须带有的标签，这里是磁盘的类型。每改一处，Pod 就会重新创建一次，下一个调度失败的原因可能随之显现。
     knobs:
       - { name: cpu, label: { en: CPUs that it requests, zh-CN: 请求的 CPU 数 }, min: 1, max: 6, start: 6 }
       - { name: disk, label: { en: The disk that it selects, zh-CN: 要求的磁盘类型 }, options: [ nvme, ssd ], start: nvme }
@@ -248,9 +248,9 @@ stops:
         says: { en: It is Pending. The node selector rules out $SEEN(unmatched|node|nodes)., zh-CN: 仍是 Pending，有 $SEEN(unmatched) 个节点不符合 nodeSelector。 }
       - seen: { node: null }
         says: { en: 'It is Pending. Its request is too large for $SEEN(small|node|nodes).', zh-CN: 仍是 Pending，有 $SEEN(small) 个节点的 CPU 不够。 }
-      - says: { en: 'It runs on $SEEN(node), with $SEEN(cpu|CPU|CPUs).', zh-CN: 它在 $SEEN(node) 上运行，预留了 $SEEN(cpu) 个 CPU。 }
+      - says: { en: 'It runs on $SEEN(node), with $SEEN(cpu|CPU|CPUs).', zh-CN: Pod 在 $SEEN(node) 上运行，预留了 $SEEN(cpu) 个 CPU。 }
     turn:
-      ask: { en: get it running with as many CPUs as possible., zh-CN: 让它运行起来，并且请求尽可能多的 CPU。 }
+      ask: { en: get it running with as many CPUs as possible., zh-CN: 让 Pod 运行起来，并且请求尽可能多的 CPU。 }
       seen: { node: node-1, cpu: 4 }
       parts:
         node: { en: 'api gets a node', zh-CN: 'api 分到节点' }
@@ -268,7 +268,7 @@ quiz:
         zh-CN: 肯定够
       because:
         en: They were ruled out before their memory was looked at.
-        zh-CN: 还没查到内存，它们就被排除了。
+        zh-CN: 这两个节点在检查内存之前就被排除了。
     - text:
         en: They have too little
         zh-CN: 肯定不够
@@ -281,6 +281,6 @@ quiz:
       right: true
       because:
         en: Checking stops at a node’s first failing filter, and taints come before resources.
-        zh-CN: 有一项过滤不通过，检查就停止，而污点排在资源之前。
+        zh-CN: 只要一项过滤不通过，检查就会停止，而污点比资源先检查。
 lesson: a-reason-per-node
 docs: /docs/tasks/debug/debug-application/debug-pods/

@@ -161,7 +161,7 @@ stops:
   - name: { en: 'Exit, or be killed', zh-CN: 自己退出，或被杀死 }
     text:
       en: The grace period is a deadline, and not a fixed wait. A program that misses it gets **SIGKILL**, which ends it with no chance to save anything. We have set `cache-1` to ignore SIGTERM, as a shell script around a server often does, while `cache-2` obeys it. See [how long each takes](#lanes).
-      zh-CN: 宽限期是最后期限，并不是非要等满。到期还没退出的程序会收到 **SIGKILL**，当场结束，来不及保存任何东西。我们特意让 `cache-1` 忽略 SIGTERM，用 shell 脚本启动的服务常有这个毛病；`cache-2` 则会正常处理。比较一下[两者各用了多久](#lanes)。
+      zh-CN: 宽限期只是时间上限，不一定要等满。到期还没退出的程序会收到 **SIGKILL**，当场结束，来不及保存任何东西。我们特意让 `cache-1` 忽略 SIGTERM，用 shell 脚本启动的服务常有这个毛病；`cache-2` 则会正常处理。比较一下[两者退出各用了多久](#lanes)。
     keywords: [SIGKILL]
     label: { en: SIGTERM is ignored, zh-CN: 忽略 SIGTERM }
     play: [wait_termination, teardown, gone]
@@ -183,14 +183,14 @@ stops:
         subject: [pods/default/cache-2]
         says:
           en: We delete cache-2 too. It exits at once, and needs no SIGKILL.
-          zh-CN: 再删除 cache-2。它立即退出，用不着 SIGKILL。
+          zh-CN: cache-2 被删除后立即退出，用不着 SIGKILL。
         goal:
           objects: { kind: pod, name: cache-2, where: { 'status.containerStatuses[0].state.terminated.exitCode': 0 } }
 
   - name: { en: The record goes last, zh-CN: 最后才删除记录 }
     text:
       en: Only the kubelet on a pod’s node knows that its containers have stopped, so the pod’s record stays until that kubelet confirms it. This is why a pod on a dead node is [stuck in Terminating](#chapter-output). `--force` removes the record without confirmation, which is risky if the program might still be running. The other common cause is a **finalizer**, an entry in `metadata.finalizers` that a controller removes once it has cleaned up. While one is left, the record stays, even with `--force`.
-      zh-CN: 容器停了没有，只有所在节点上的 kubelet 知道。所以在它确认之前，Pod 的记录会一直保留，故障节点上的 Pod [卡在 Terminating](#chapter-output) 就是这个原因。`--force` 不等确认就删除记录，万一程序其实还在运行，就有风险。另一个常见原因是 **Finalizer**：它写在 `metadata.finalizers` 里，由控制器做完清理后移除。只要还剩一个，记录就删不掉，加 `--force` 也不行。
+      zh-CN: 容器停了没有，只有所在节点上的 kubelet 知道。所以在 kubelet 确认之前，Pod 的记录会一直保留，故障节点上的 Pod [卡在 Terminating](#chapter-output) 就是这个原因。`--force` 不等确认就删除记录，万一程序其实还在运行，就有风险。另一个常见原因是 **Finalizer**：它写在 `metadata.finalizers` 里，由控制器做完清理后移除。只要还剩一个 Finalizer，记录就删不掉，加 `--force` 也不行。
     keywords: [stuck Terminating, finalizer, --force, 强制删除]
     poll:
       question:
@@ -205,7 +205,7 @@ stops:
         - en: Kubernetes cannot tell whether the program has really stopped, so it keeps the pod’s record.
           zh-CN: Kubernetes 无法确定程序是不是真的停了，所以会保留 Pod 的记录。
         - en: The end of the grace period does not remove the record. The kubelet must do that, and its node has no power.
-          zh-CN: 宽限期结束并不会删除记录，还得由 kubelet 来确认，可它所在的节点断电了。
+          zh-CN: 宽限期结束并不会删除记录，还得由 kubelet 来确认，可节点已经断电了。
     label: { en: Node off, zh-CN: 节点断电 }
     do:
       - &noVisitors
@@ -258,7 +258,7 @@ stops:
   - name: { en: Late requests, zh-CN: 晚到的请求 }
     text:
       en: Is the hook worth it? Every update deletes pods. We replace the pod of [a web server](deployments.apps/default/web) that exits as soon as it is asked to, while [visitors](#lanes) keep coming.
-      zh-CN: 回调真的有必要吗？每次更新都要删除 Pod。趁[访客](#lanes)不断到来，我们替换[一个 Web 服务器](deployments.apps/default/web)的 Pod，它一收到信号就会退出。
+      zh-CN: 回调真的有必要吗？每次更新都要删除 Pod。趁[访客](#lanes)不断到来，我们替换[一个 Web 服务器](deployments.apps/default/web)的 Pod。这个服务器一收到信号就会退出。
     knobs:
       - { name: pause, label: { en: The preStop hook sleeps, zh-CN: preStop 回调休眠 }, min: 0, max: 6, step: 2, unit: s, start: 0 }
     do:
@@ -293,7 +293,7 @@ stops:
   - name: { en: Time to finish, zh-CN: 留够收尾的时间 }
     text:
       en: The hook and the program share [one grace period](#lanes). We delete a worker with a hook of ten seconds, which must then save its work.
-      zh-CN: 回调和程序共用[同一段宽限期](#lanes)。我们删除一个 worker，它的回调耗时十秒，之后还得保存数据。
+      zh-CN: 回调和程序共用[同一段宽限期](#lanes)。我们删除一个 worker，它的回调耗时十秒，之后程序还得保存数据。
     knobs:
       - { name: needs, label: { en: 'After SIGTERM, the program needs', zh-CN: 收到 SIGTERM 后程序还需要 }, min: 22, max: 42, step: 10, unit: s, start: 22 }
       - { name: grace, label: { en: Grace period, zh-CN: 宽限期 }, min: 15, max: 60, step: 5, unit: s, start: 30 }
@@ -316,8 +316,8 @@ stops:
       killed: { first: graceOver }
     results:
       - seen: { killed: null }
-        says: { en: 'The program finished in time, and the rest of the grace period was not used.', zh-CN: 程序按时做完，剩下的宽限期不必等满。 }
-      - says: { en: 'It was killed after $SEEN(killed) s, before it had saved its work.', zh-CN: 它在第 $SEEN(killed) 秒被杀死，数据还没保存完。 }
+        says: { en: 'The program finished in time, and the rest of the grace period was not used.', zh-CN: 程序按时完成收尾，剩下的宽限期不必等满。 }
+      - says: { en: 'It was killed after $SEEN(killed) s, before it had saved its work.', zh-CN: 程序在第 $SEEN(killed) 秒被杀死，数据还没保存完。 }
     turn:
       ask: { en: let the worker finish without SIGKILL., zh-CN: 让 worker 做完收尾，不被 SIGKILL 杀死。 }
       seen: { killed: null }

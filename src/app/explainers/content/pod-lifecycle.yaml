@@ -54,7 +54,7 @@ stops:
   - name: { en: Pending, zh-CN: Pending：等待启动 }
     text:
       en: A parcel’s tracking page says in one word how far it has come. For a pod, that word is its **phase**. Watch a new one. Its [phase](#pod-phase) is **Pending** while it waits for a node, and while that node prepares it and downloads its image. This pod already has a node and an address, but [its container](#sandbox-container) has not started.
-      zh-CN: 快递走到了哪一步，查询页面用一个词就能说清。对 Pod 来说，这个词叫**阶段**。我们创建一个 Pod，一路跟着它看。等待分配节点时，以及节点做准备、下载镜像时，[阶段](#pod-phase)都是 **Pending**。这个 Pod 已经有了节点和地址，但[容器](#sandbox-container)还没有启动。
+      zh-CN: 快递走到了哪一步，查询页面用一个词就能说清。对 Pod 来说，这个词叫**阶段**。我们创建一个 Pod，全程观察它的变化。等待分配节点时，以及节点做准备、下载镜像时，[阶段](#pod-phase)都是 **Pending**。这个 Pod 已经有了节点和地址，但[容器](#sandbox-container)还没有启动。
     keywords: [ContainerCreating]
     do:
       - apply: always.yaml
@@ -64,7 +64,7 @@ stops:
     subject: [podPhase]
     says:
       en: The pod has a node, but it is Pending until its container starts.
-      zh-CN: Pod 已经有了节点，但容器启动之前仍然是 Pending。
+      zh-CN: Pod 已经有了节点，但在容器启动之前，阶段仍是 Pending。
     goal:
       objects: { kind: pods, count: 1, where: { status.phase: Pending, spec.nodeName: node-1 } }
 
@@ -84,7 +84,7 @@ stops:
   - name: { en: 'One exit, three policies', zh-CN: 同样的退出，三种策略 }
     text:
       en: 'A server should come back when it ends, but a finished task should not. The **restart policy** tells the kubelet which it is, and we add two pods so that there is one for each policy. We end the program in all three. Where it is not restarted, its **exit code** decides [the final phase](#chapter-output): Succeeded for 0, and Failed for any other.'
-      zh-CN: 常驻服务退出了应该再启动，做完的任务却不该重来。kubelet 靠**重启策略**来区分。我们再加两个 Pod，凑齐三种策略，然后让三个程序同时结束。不再重启的 Pod，由程序的**退出码**决定[最终的阶段](#chapter-output)：0 是 Succeeded，其他值都是 Failed。
+      zh-CN: 常驻服务退出了应该再启动，做完的任务却不该重来。kubelet 靠**重启策略**来区分。我们再加两个 Pod，凑齐三种策略，然后让三个程序同时结束。如果不再重启，就由程序的**退出码**决定[最终的阶段](#chapter-output)：0 是 Succeeded，其他值都是 Failed。
     keywords: [restartPolicy, Always, OnFailure, Never, Completed, Succeeded, Failed]
     poll:
       question:
@@ -130,7 +130,7 @@ stops:
         lines: 'restartPolicy: OnFailure'
         says:
           en: After exit code 137, Always and OnFailure restart. The pod with Never has Failed.
-          zh-CN: 退出码为 137 时，Always 和 OnFailure 都会重启，Never 的 Pod 进入 Failed。
+          zh-CN: 退出码为 137 时，Always 和 OnFailure 都会重启，策略为 Never 的 Pod 进入 Failed。
         goal:
           - objects: { kind: pods, count: 2, where: { status.phase: Running, 'status.containerStatuses[0].restartCount': 1 } }
           - objects: { kind: pod, name: never, where: { status.phase: Failed, 'status.containerStatuses[0].state.terminated.exitCode': 137 } }
@@ -155,7 +155,7 @@ stops:
   - name: { en: And Unknown?, zh-CN: Unknown 呢？ }
     text:
       en: It is the kubelet that reports the phase, so what if it falls silent? We start `always` again, and power off its node. The documentation lists **Unknown** for this case, but Kubernetes no longer sets it. [The pod](pods/default/always) keeps [its last reported phase](#chapter-output), and at first only stops being Ready.
-      zh-CN: 阶段是 kubelet 上报的，如果它失联了呢？我们重新创建 `always`，再给它的节点断电。官方文档仍为这种情况列出了 **Unknown**，但 Kubernetes 早已不再设置它。[这个 Pod](pods/default/always) 保留着[最后上报的阶段](#chapter-output)，起初只是不再就绪。
+      zh-CN: 阶段是 kubelet 上报的，如果 kubelet 失联了呢？我们重新创建 `always`，再给所在节点断电。官方文档仍为这种情况列出了 **Unknown**，但 Kubernetes 早已不再设置这个阶段。[这个 Pod](pods/default/always) 保留着[最后上报的阶段](#chapter-output)，起初只是不再就绪。
     keywords: [Unknown]
     do:
       - run: kubectl delete pod broken
@@ -176,7 +176,7 @@ stops:
   - name: { en: Choose the ending, zh-CN: 自己决定结局 }
     text:
       en: Succeeded and Failed are final, so a pod reaches them only if nothing will be restarted. With the node back, we run [a short task](pods/default/task). Decide how it ends, and watch [its phase](#pod-phase).
-      zh-CN: Succeeded 和 Failed 都是终点，只有不会再重启任何容器时，Pod 才会走到那里。节点恢复后，我们运行[一个简短的任务](pods/default/task)。由你决定它怎样结束，再看看[阶段](#pod-phase)。
+      zh-CN: Succeeded 和 Failed 都是终点，只有不会再重启任何容器时，Pod 才会进入这两个阶段。节点恢复后，我们运行[一个简短的任务](pods/default/task)。由你决定它怎样结束，再看看[阶段](#pod-phase)。
     knobs:
       - { name: policy, label: { en: Restart policy, zh-CN: 重启策略 }, options: [Always, OnFailure, Never], start: OnFailure }
       - { name: code, label: { en: Exit code, zh-CN: 退出码 }, min: 0, max: 3, start: 0 }
@@ -222,7 +222,7 @@ quiz:
   stop: 6
   ask:
     en: A backup pod has the policy `OnFailure`. Its program exits with 1 twice, and then with 0. Which phases follow Pending?
-    zh-CN: 一个备份 Pod 的策略是 `OnFailure`，程序前两次退出码是 1，第三次是 0。它在 Pending 之后经历了哪些阶段？
+    zh-CN: 一个备份 Pod 的策略是 `OnFailure`，程序前两次退出码是 1，第三次是 0。这个 Pod 在 Pending 之后经历了哪些阶段？
   options:
     - text: Running, Failed, Running, Succeeded
       because:
@@ -236,6 +236,6 @@ quiz:
       right: true
       because:
         en: The pod stays Running through the restarts, and the last exit ends it.
-        zh-CN: 重启期间 Pod 一直是 Running，最后一次正常退出才让它结束。
+        zh-CN: 重启期间 Pod 一直是 Running，直到程序最后正常退出才结束。
 lesson: work-that-ends
 docs: /docs/concepts/workloads/pods/pod-lifecycle/

@@ -59,10 +59,10 @@ stops:
   - name: { en: An address for each pod, zh-CN: 每个 Pod 一个地址 }
     text:
       en: 'A letter finds any house by its town and street. Pods need such addresses too, whichever machine they run on. Kubernetes leaves this to a **CNI plugin** (Container Network Interface), here Flannel. Compare the addresses: pods on [node-1](nodes//node-1) begin with 10.244.1, and those on [node-2](nodes//node-2) with 10.244.2.'
-      zh-CN: 写上城市和街道，信就能寄到任何一户人家。Pod 不管在哪台机器上，也需要这样的地址。Kubernetes 把这件事交给 **CNI 插件**（容器网络接口），这里用的是 Flannel。比较一下地址，每个节点分到一个网段：[node-1](nodes//node-1) 上的 Pod 以 10.244.1 开头，[node-2](nodes//node-2) 上的以 10.244.2 开头。
+      zh-CN: 写上城市和街道，信就能寄到任何一户人家。Pod 不管在哪台机器上，同样需要这样的地址。Kubernetes 把这件事交给 **CNI 插件**（容器网络接口），这里用的是 Flannel。比较一下地址，每个节点分到一个网段：[node-1](nodes//node-1) 上的 Pod 以 10.244.1 开头，[node-2](nodes//node-2) 上的 Pod 以 10.244.2 开头。
     aside:
       en: Some tutorials say that the kubelet calls the network plugin. Today the container runtime does, when it creates a pod’s sandbox.
-      zh-CN: 有些教程说，网络插件由 kubelet 调用。如今调用它的是容器运行时，时机是创建 Pod 沙箱的时候。
+      zh-CN: 有些教程说，网络插件由 kubelet 调用。如今插件由容器运行时在创建 Pod 沙箱时调用。
     keywords: [CNI, pod CIDR, 网络模型]
     view: &cluster { name: cluster, layers: [addresses, pod-network], without: [lanes] }
     cause: none
@@ -158,7 +158,7 @@ stops:
   - name: { en: Flannel or Calico, zh-CN: Flannel 还是 Calico }
     text:
       en: 'Flannel itself only connects pods. Calico makes [each node](nodes//node-*) a router, which announces its pods’ ranges by the routing protocol **BGP**, and it also filters packets. We add a **NetworkPolicy**, a firewall rule that here forbids all incoming calls. Flannel lets [the packet](#cluster-leg) pass, but in a cluster built with Calico it is dropped. There are many other plugins, such as Cilium and kube-router.'
-      zh-CN: Flannel 本身只管连通。Calico 则让[每个节点](nodes//node-*)充当路由器，用路由协议 **BGP** 通告自己的 Pod 网段，而且还能过滤数据包。我们加一条 **NetworkPolicy**，即 Pod 的防火墙规则，禁止所有入站连接。Flannel 照样放行[数据包](#cluster-leg)；换成用 Calico 搭建的集群，它就被丢弃了。网络插件还有很多，比如 Cilium 和 kube-router。
+      zh-CN: Flannel 本身只管连通。Calico 则让[每个节点](nodes//node-*)充当路由器，用路由协议 **BGP** 通告自己的 Pod 网段，而且还能过滤数据包。我们加一条 **NetworkPolicy**，即 Pod 的防火墙规则，禁止所有入站连接。Flannel 照样放行[数据包](#cluster-leg)；换成用 Calico 搭建的集群，数据包就被丢弃了。网络插件还有很多，比如 Cilium 和 kube-router。
     keywords: [Calico, BGP]
     label: Flannel
     do: &denyAndCall
@@ -168,7 +168,7 @@ stops:
     subject: [policyCheck]
     says:
       en: Flannel ignores the NetworkPolicy. Enforcing it takes a plugin such as Calico.
-      zh-CN: Flannel 不理会 NetworkPolicy，要让它生效，得用 Calico 这样的插件。
+      zh-CN: Flannel 不理会 NetworkPolicy，要让策略生效，得用 Calico 这样的插件。
     goal:
       - objects: { kind: networkpolicy, name: deny-all }
       - *answered
@@ -193,7 +193,7 @@ quiz:
   stop: 3
   ask:
     en: A firewall between the nodes starts to drop Flannel’s VXLAN packets. Which calls between pods, by IP address, fail?
-    zh-CN: 节点之间的防火墙开始丢弃 Flannel 的 VXLAN 数据包。Pod 之间用 IP 互访，哪些会失败？
+    zh-CN: 节点之间的防火墙开始丢弃 Flannel 的 VXLAN 数据包。Pod 之间用 IP 互访，哪些请求会失败？
   options:
     - text: { en: All calls between pods, zh-CN: 全部失败 }
       because: { en: 'Pods on one node talk through its bridge, without the tunnel.', zh-CN: 同一节点上的 Pod 通过网桥通信，不走隧道。 }
@@ -201,6 +201,6 @@ quiz:
       because: { en: The pods’ network travels inside the nodes’ packets., zh-CN: Pod 网络的流量是装在节点的数据包里传送的。 }
     - text: { en: Only calls to another node, zh-CN: 只有跨节点的失败 }
       right: true
-      because: { en: Only these are wrapped and sent between the machines., zh-CN: 只有它们需要封装后在机器之间传送。 }
+      because: { en: Only these are wrapped and sent between the machines., zh-CN: 只有这些流量需要封装后在机器之间传送。 }
 lesson: packet-between-nodes
 docs: /docs/concepts/services-networking/

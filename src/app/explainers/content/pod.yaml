@@ -72,7 +72,7 @@ stops:
   - name: { en: Containers that belong together, zh-CN: 分不开的容器 }
     text:
       en: Suppose that your site needs [a helper](#sandbox-container:name=helper), which writes the page for [its web server](#sandbox-container:name=web). On different nodes, they could not work together. So both go into [one pod](#pod-site).
-      zh-CN: 假设你的网站需要[一个帮手](#sandbox-container:name=helper)，替 [Web 服务器](#sandbox-container:name=web)写好网页。要是分到不同的节点上，它们就没法配合，所以要放进[同一个 Pod](#pod-site)。
+      zh-CN: 假设你的网站需要[一个帮手](#sandbox-container:name=helper)，替 [Web 服务器](#sandbox-container:name=web)写好网页。两者要是分到不同的节点上，就没法配合，所以要放进[同一个 Pod](#pod-site)。
     do:
       - apply: site.yaml
     play: [startMany]
@@ -88,7 +88,7 @@ stops:
   - name: { en: Who is localhost?, zh-CN: localhost 指的是谁 }
     text:
       en: A pod has an [address](#sandbox-address) on the network, its **IP address**. **localhost** means “my own address”. Let `helper` call it.
-      zh-CN: Pod 在网络上有自己的[地址](#sandbox-address)，即 **IP 地址**。**localhost** 的意思是“我自己的地址”。让 `helper` 访问它试试。
+      zh-CN: Pod 在网络上有自己的[地址](#sandbox-address)，即 **IP 地址**。**localhost** 的意思是“我自己的地址”。让 `helper` 访问 localhost 试试。
     aside:
       en: The address belongs to the pod’s shared environment, its **sandbox**, which holds one Linux network namespace for all the containers. That is also why two containers of a pod cannot listen on the same port.
       zh-CN: 这个地址属于整个 Pod 共用的环境，即**沙箱**，所有容器共用沙箱里的同一个网络命名空间。也正因为如此，同一个 Pod 里的两个容器不能监听同一个端口。
@@ -154,7 +154,7 @@ stops:
   - name: { en: Init containers, zh-CN: Init 容器 }
     text:
       en: Ordinary containers do not wait for each other, so a server might start before its page exists. Work that must come first goes into an **init container**. These run one at a time, and each must succeed. Here [web](#sandbox-container:name=web) may start only after [prepare](#sandbox-container:name=prepare) has written the page.
-      zh-CN: 普通容器不会互相等待，服务器启动时页面可能还没写好。必须先做完的事应该交给 **Init 容器**（初始化容器），它们按顺序逐个运行，每个都必须成功。这里只有 [prepare](#sandbox-container:name=prepare) 写好页面，[web](#sandbox-container:name=web) 才能启动。
+      zh-CN: 普通容器不会互相等待，服务器启动时页面可能还没写好。必须先做完的事应该交给 **Init 容器**（初始化容器），这类容器按顺序逐个运行，每个都必须成功。这里要等 [prepare](#sandbox-container:name=prepare) 写好页面，[web](#sandbox-container:name=web) 才能启动。
     deeper: true
     keywords: [initContainers, 'Init:0/1', PodInitializing]
     knobs:

@@ -12,7 +12,7 @@ wordings:
     - 抢占式调度的过程
 answer:
   en: The less important programs do. A pod’s PriorityClass puts it ahead in the queue. If it fits nowhere, the scheduler preempts pods of lower priority, and never of equal or higher.
-  zh-CN: 不太重要的程序让路。PriorityClass 决定 Pod 排队的先后。Pod 无处可放时，调度器会抢占优先级更低的 Pod，但从不动同级或更高的。
+  zh-CN: 由不太重要的程序让位。PriorityClass 决定 Pod 排队的先后。Pod 无处可放时，调度器会抢占优先级更低的 Pod，但从不抢占同级或更高级的 Pod。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -196,7 +196,7 @@ stops:
   - name: { en: The order of the queue, zh-CN: 排队的顺序 }
     text:
       en: 'In a full hospital, the urgent patient goes first. A pod’s urgency is its **priority**, a number that it gets from a **PriorityClass**. Your site and `api` fill [both nodes](#board-node), and `batch`, with priority 10, waits in [the queue](#board-queue). Now `mail` arrives, with 100.'
-      zh-CN: 医院满员时，急症病人先看。Pod 有多急，看的是**优先级**，这个数值来自它引用的 **PriorityClass**。你的网站和 `api` 占满了[两个节点](#board-node)，优先级 10 的 `batch` 正在[队列](#board-queue)里等。这时，优先级 100 的 `mail` 来了。
+      zh-CN: 医院满员时，医生会先看急症病人。Pod 有多急，看的是**优先级**，这个数值来自 Pod 引用的 **PriorityClass**。你的网站和 `api` 占满了[两个节点](#board-node)，优先级 10 的 `batch` 正在[队列](#board-queue)里等。这时，优先级 100 的 `mail` 来了。
     do:
       - apply: mail.yaml
     view: { name: scheduling, section: board, without: [ lanes ] }
@@ -227,24 +227,24 @@ stops:
   - name: { en: mail ends and frees it again, zh-CN: mail 结束，节点又空了 }
     text:
       en: '`mail` has done its work, and we delete it. Only [batch](pods/default/batch) still waits. Will the scheduler save the node for a more important pod, which may come later?'
-      zh-CN: '`mail` 的活干完了，我们把它删掉。还在等的只剩 [batch](pods/default/batch)。调度器会不会空着节点，留给以后更重要的 Pod？'
+      zh-CN: '`mail` 的任务完成了，我们把它删掉。还在等的只剩 [batch](pods/default/batch)。调度器会不会空着节点，留给以后更重要的 Pod？'
     do:
       - run: kubectl delete pod mail
     view: { name: scheduling, section: board, without: [ lanes ] }
     subject: [ pods/default/batch ]
     says:
       en: 'The node is not kept free: batch gets it, and the cluster is full again.'
-      zh-CN: 节点不会空着等人：batch 得到了它，集群又满了。
+      zh-CN: 调度器不会预留节点：batch 分到了节点，集群又满了。
     goal:
       objects: { kind: pods, selector: app=batch, where: { spec.nodeName: { exists: true } }, count: 1 }
 
   - name: { en: The site needs a second copy, zh-CN: 网站需要第二个副本 }
     text:
       en: A crowd is coming, and your site needs [a second copy](#decision-pod), which takes a whole [node](nodes//*). It has priority 100. Making room for a pod by deleting less important ones is called **preemption**.
-      zh-CN: 访客马上要多起来，网站需要[第二个副本](#decision-pod)，它要占一整个[节点](nodes//*)，优先级是 100。删除不那么重要的 Pod 来腾位置，叫作**抢占**。
+      zh-CN: 访客马上要多起来，网站需要[第二个副本](#decision-pod)。这个副本要占一整个[节点](nodes//*)，优先级是 100。删除不那么重要的 Pod 来腾位置，叫作**抢占**。
     aside:
       en: 'The deleted pod, the **victim**, gets its usual time to shut down. Where several nodes would do, the scheduler prefers the one whose victim has the lowest priority. A class with `preemptionPolicy: Never` only waits.'
-      zh-CN: '**被抢占者**照常有时间体面终止。如果几个节点都能腾出位置，调度器会挑被抢占者优先级最低的那个。PriorityClass 如果写了 `preemptionPolicy: Never`，就表示放弃抢占。'
+      zh-CN: '**被抢占者**仍有时间体面终止。如果几个节点都能腾出位置，调度器会挑被抢占者优先级最低的那个节点。PriorityClass 如果写了 `preemptionPolicy: Never`，就表示放弃抢占。'
     keywords: [Preempted, preemptionPolicy]
     poll:
       question:
@@ -257,9 +257,9 @@ stops:
       right: 0
       whyNot:
         - en: Kubernetes cannot pause a pod. To free its CPUs, it must delete the pod.
-          zh-CN: Kubernetes 不能暂停 Pod。要腾出它的 CPU，只能删除它。
+          zh-CN: Kubernetes 不能暂停 Pod。要腾出 CPU，只能删除 Pod。
         - en: It would wait among pods that are as important as itself, but batch has a lower priority.
-          zh-CN: 别的 Pod 都和它一样重要时，它才会等，而 batch 的优先级更低。
+          zh-CN: 别的 Pod 都同样重要时，副本才会等待，而 batch 的优先级更低。
     label: { en: May preempt, zh-CN: 可以抢占 }
     do:
       - run: kubectl scale deployment site --replicas=2
@@ -282,7 +282,7 @@ stops:
         subject: [podToPlace]
         says:
           en: pay has the highest priority, but it waits until a node is free.
-          zh-CN: pay 的优先级最高，但要等到有节点空出来。
+          zh-CN: pay 的优先级最高，但也只能等节点空出来。
         goal:
           - objects: { kind: pods, selector: app=batch, where: { spec.nodeName: { exists: true } }, count: 1 }
           - objects: { kind: pods, selector: app=pay, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } }, count: 1 }
@@ -291,7 +291,7 @@ stops:
     deeper: true
     text:
       en: We clear the cluster. Now [node-1](nodes//node-1) is filled by two pods of priority 100, and [node-2](nodes//node-2) by `db` alone. [pay](#decision-pod) needs a whole node. Disruption budgets aside, the scheduler compares each node’s most important victim first, and only then the others.
-      zh-CN: 我们清空集群。现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，同级时才看其余的。
+      zh-CN: 我们清空集群。现在 [node-1](nodes//node-1) 被两个优先级 100 的 Pod 占满，[node-2](nodes//node-2) 被 `db` 独占，而 [pay](#decision-pod) 需要一整个节点。不考虑干扰预算时，调度器先比较各节点上最重要的那个被抢占者，优先级相同时才比较其余的被抢占者。
     knobs:
       - { name: db, label: { en: The priority of db, zh-CN: db 的优先级 }, min: 50, max: 300, step: 50, start: 200 }
       - { name: pay, label: { en: The priority of pay, zh-CN: pay 的优先级 }, min: 50, max: 300, step: 50, start: 300 }
@@ -311,7 +311,7 @@ stops:
     subject: [podToPlace]
     says:
       en: Two less important pods are preempted, rather than one that is more important.
-      zh-CN: 宁可抢占两个次要的 Pod，也不动一个更重要的。
+      zh-CN: 宁可抢占两个次要的 Pod，也不动一个更重要的 Pod。
     goal:
       - objects: { kind: pod, name: pay, where: { spec.nodeName: node-1 } }
       - objects: { kind: pods, count: 2 }
@@ -345,7 +345,7 @@ quiz:
         zh-CN: 一个节点上的全部 Pod
       because:
         en: Even an empty node would be too small.
-        zh-CN: 就算清空一个节点也放不下。
+        zh-CN: 清空一个节点也放不下这个 Pod。
     - text:
         en: Pods on two nodes
         zh-CN: 两个节点上的 Pod

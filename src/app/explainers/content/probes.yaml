@@ -6,7 +6,7 @@ wordings:
   zh-CN: [存活探针和就绪探针的区别, Pod 的健康检查方式, 启动探针有什么用, 探针有哪几种检测方式, Pod 是 Running 却没有就绪, 应用启动慢，被探针反复重启]
 answer:
   en: They ask a program three different questions. A failed readiness probe takes the pod out of its Services, and a failed liveness probe restarts the container. A startup probe holds both back until it has passed once.
-  zh-CN: 它们向程序提三个不同的问题。就绪探针失败，Pod 不再从 Service 接收流量；存活探针失败，容器会被重启。启动探针通过之前，另外两种都不执行。
+  zh-CN: 三种探针向程序提出的问题各不相同。就绪探针失败，Pod 不再从 Service 接收流量；存活探针失败，容器会被重启。启动探针通过之前，另外两种都不执行。
 
 cluster: { nodes: 3 }
 files:
@@ -172,7 +172,7 @@ stops:
   - name: { en: 'Running, but does it work?', zh-CN: 在运行不等于正常 }
     text:
       en: A broken program may still run. So the **kubelet**, the agent on each node, can test it with a **probe**. Your site has [three copies](pods/default/*) here, each named after its one probe. All three probes fetch your page every three seconds.
-      zh-CN: 程序坏了也可能还在运行。所以每个节点上的代理 **kubelet** 可以用**探针**来检查它。这里你的网站有[三个副本](pods/default/*)，各带一种探针，Pod 就以探针命名。三种探针都是每三秒请求一次你的页面。
+      zh-CN: 程序坏了也可能还在运行。所以每个节点上的代理 **kubelet** 可以用**探针**来检查程序。这里你的网站有[三个副本](pods/default/*)，各带一种探针，Pod 就以探针命名。三种探针都是每三秒请求一次你的页面。
     aside:
       en: A probe can be an HTTP request, a TCP connection, a gRPC call or a command. By default it acts after three failures in a row.
       zh-CN: 探针可以是 HTTP 请求、TCP 连接、gRPC 调用或执行命令，默认连续失败三次才采取行动。
@@ -189,7 +189,7 @@ stops:
   - name: { en: Readiness, zh-CN: 就绪探针 }
     text:
       en: 'A **readiness probe** suits a problem that passes, such as a busy minute. We delete the page in [the copy with that probe](pods/default/readiness). Watch its line to [the Service](services/default/site), and your visitors.'
-      zh-CN: '**就绪探针**适合暂时性的故障，比如一时忙不过来。我们删掉[带就绪探针的副本](pods/default/readiness)里的页面。留意它与 [Service](services/default/site) 之间的连线，还有你的访客。'
+      zh-CN: '**就绪探针**适合暂时性的故障，比如一时忙不过来。我们删掉[带就绪探针的副本](pods/default/readiness)里的页面。留意该副本与 [Service](services/default/site) 之间的连线，还有你的访客。'
     keywords: [readinessProbe, Readiness probe failed, 0/1 Running]
     poll:
       question:
@@ -268,9 +268,9 @@ stops:
       right: 1
       whyNot:
         - en: A startup probe restarts only a container that has never passed it. This one passed long ago.
-          zh-CN: 启动探针只在从未通过时才重启容器，而它早就通过了。
+          zh-CN: 启动探针只在从未通过时才重启容器，而这个探针早就通过了。
         - en: That takes a readiness probe. Without one, a running pod counts as Ready.
-          zh-CN: 那得靠就绪探针。没有它，Pod 一运行就算就绪。
+          zh-CN: 那得靠就绪探针。没有就绪探针，Pod 一运行就算就绪。
     do:
       - run: kubectl exec startup -- rm index.html
     view: { name: cluster, without: [addresses, lanes] }
@@ -278,7 +278,7 @@ stops:
     subject: [pods/default/startup, visitorWindow]
     says:
       en: A startup probe stops once it has passed. Nobody notices, except the visitors.
-      zh-CN: 启动探针通过一次就不再执行。除了访客，谁也没有发现。
+      zh-CN: 启动探针通过一次就不再执行。除了访客，谁也没发现故障。
     goal:
       - objects: { kind: pod, name: startup, where: { 'status.conditions[type=Ready].status': 'True', 'status.containerStatuses[0].restartCount': 0 } }
       - traffic: { service: site, failed: { min: 1 }, seconds: 10 }
@@ -286,7 +286,7 @@ stops:
   - name: { en: A new version starts slowly, zh-CN: 新版本启动很慢 }
     text:
       en: Why have a startup probe, then? To a liveness probe, a program that is still starting looks dead. We replace the three copies with [a version that starts slowly](pods/default/slow).
-      zh-CN: 那还要启动探针做什么？因为在存活探针看来，还没启动完的程序和卡死的没有两样。我们把三个副本换成[一个启动很慢的版本](pods/default/slow)。
+      zh-CN: 那还要启动探针做什么？因为在存活探针看来，还没启动完的程序和卡死的程序没有两样。我们把三个副本换成[一个启动很慢的版本](pods/default/slow)。
     keywords: [failureThreshold]
     knobs:
       - { name: needs, label: { en: 'The program needs, to start', zh-CN: 程序启动所需的时间 }, min: 5, max: 40, step: 5, unit: s, start: 30 }
@@ -312,16 +312,16 @@ stops:
       ready: { first: ready }
     results:
       - seen: { ready: null }
-        says: { en: 'It was killed $SEEN(kills|time|times), and has never finished starting.', zh-CN: 它被杀死了 $SEEN(kills) 次，一次也没能启动完。 }
+        says: { en: 'It was killed $SEEN(kills|time|times), and has never finished starting.', zh-CN: 程序被杀死了 $SEEN(kills) 次，一次也没能启动完。 }
       - seen: { kills: 0 }
-        says: { en: 'It was ready after $SEEN(ready) s, without a restart.', zh-CN: 它在 $SEEN(ready) 秒后就绪，没有被重启。 }
-      - says: { en: 'It was killed $SEEN(kills|time|times), and then just made it.', zh-CN: 它被杀死了 $SEEN(kills) 次，之后才勉强启动成功。 }
+        says: { en: 'It was ready after $SEEN(ready) s, without a restart.', zh-CN: 程序在 $SEEN(ready) 秒后就绪，没有被重启。 }
+      - says: { en: 'It was killed $SEEN(kills|time|times), and then just made it.', zh-CN: 程序被杀死了 $SEEN(kills) 次，之后才勉强启动成功。 }
 
   - name: { en: Patient and quick, zh-CN: 既要等得起，又要发现得快 }
     deeper: true
     text:
       en: A patient liveness probe lets the program start, but is as slow to notice a real fault. [This server](pods/default/hangs) needs 30 seconds, and hangs at 50. A startup probe holds the other probes back until it has passed once, so they can afford to be quick.
-      zh-CN: 存活探针放宽之后，程序能启动了，可是真出故障时发现得也慢。[这个服务器](pods/default/hangs)启动要 30 秒，到第 50 秒会卡死。启动探针通过之前，其他探针都不执行，所以可以放心把它们设得灵敏些。
+      zh-CN: 存活探针放宽之后，程序能启动了，可是真出了故障，也要很久才能发现。[这个服务器](pods/default/hangs)启动要 30 秒，到第 50 秒会卡死。启动探针通过之前，其他探针都不执行，所以可以放心把存活探针设得灵敏些。
     keywords: [startupProbe, Startup probe failed]
     knobs:
       - { name: period, label: { en: Liveness checks every, zh-CN: 存活探针的间隔 }, min: 2, max: 14, step: 2, unit: s, start: 14 }
@@ -352,10 +352,10 @@ stops:
       late: { first: killed, after: hangs }
     results:
       - seen: { ready: null }
-        says: { en: 'It was killed after $SEEN(killed) s, and has never finished starting.', zh-CN: 它在第 $SEEN(killed) 秒就被杀死，一次也没能启动完。 }
-      - says: { en: 'It started, and its hang was caught after $SEEN(late) s.', zh-CN: 它启动成功了，卡死 $SEEN(late) 秒后被发现。 }
+        says: { en: 'It was killed after $SEEN(killed) s, and has never finished starting.', zh-CN: 程序在第 $SEEN(killed) 秒就被杀死，一次也没能启动完。 }
+      - says: { en: 'It started, and its hang was caught after $SEEN(late) s.', zh-CN: 程序启动成功了，卡死 $SEEN(late) 秒后被发现。 }
     turn:
-      ask: { en: 'let it start, yet catch the hang within 10 s.', zh-CN: 让它能启动，又能在卡死后 10 秒内被发现。 }
+      ask: { en: 'let it start, yet catch the hang within 10 s.', zh-CN: 既要让程序能启动，又要在 10 秒内发现卡死。 }
       seen: { killed: { min: 50 }, late: { max: 10 } }
       parts:
         killed: { en: 'it may start', zh-CN: '能启动' }
@@ -365,7 +365,7 @@ stops:
   - name: { en: One outage becomes many, zh-CN: 一处故障拖垮一片 }
     text:
       en: Your site now has a database, and in [all three copies](pods/default/site-*) both probes ask it. We stop [the database](pods/default/db-*) for a while. After each restart the kubelet waits twice as long, the **back-off**. Watch [when the copies return](#lanes).
-      zh-CN: '现在网站有了数据库，[三个副本](pods/default/site-*)的两种探针都去检查它。我们把[数据库](pods/default/db-*)停掉一段时间。每重启一次，kubelet 的等待时间就翻一倍，这叫**退避**。留意[副本什么时候恢复](#lanes)。'
+      zh-CN: '现在网站有了数据库，[三个副本](pods/default/site-*)的两种探针都会检查数据库。我们把[数据库](pods/default/db-*)停掉一段时间。每重启一次，kubelet 的等待时间就翻一倍，这叫**退避**。留意[副本什么时候恢复](#lanes)。'
     keywords: [cascading failure, dependency, 级联故障, 雪崩]
     knobs:
       - name: outage
@@ -399,7 +399,7 @@ stops:
     subject: [pods/default/site-*]
     says:
       en: All three servers were restarted, and stayed down after the database had returned.
-      zh-CN: 三个服务器全被重启，数据库恢复之后它们仍迟迟不能工作。
+      zh-CN: 三个服务器全被重启，在数据库恢复之后仍迟迟不能工作。
     goal:
       objects: { kind: pods, selector: app=site, count: 3, where: { 'status.containerStatuses[0].restartCount': { min: 3 } } }
     measures:
@@ -408,8 +408,8 @@ stops:
       late: { last: ready, after: ready }
     results:
       - seen: { kills: 0 }
-        says: { en: 'No server was restarted, and all were ready $SEEN(late) s after the database.', zh-CN: 没有服务器被重启，数据库恢复 $SEEN(late) 秒后它们就全部就绪了。 }
-      - says: { en: 'The servers were killed $SEEN(kills) times, and were all ready only $SEEN(late) s after the database.', zh-CN: 服务器共被杀死 $SEEN(kills) 次，数据库恢复 $SEEN(late) 秒后才全部就绪。 }
+        says: { en: 'No server was restarted, and all were ready $SEEN(late) s after the database.', zh-CN: 没有服务器被重启，数据库恢复 $SEEN(late) 秒后，服务器就全部就绪了。 }
+      - says: { en: 'The servers were killed $SEEN(kills) times, and were all ready only $SEEN(late) s after the database.', zh-CN: 服务器共被杀死 $SEEN(kills) 次，数据库恢复 $SEEN(late) 秒后，服务器才全部就绪。 }
     turn:
       ask: { en: 'make the servers recover as soon as the database does, even after three minutes.', zh-CN: 即使数据库停了三分钟，也要让服务器紧随数据库恢复。 }
       seen: { back: { min: 170 }, late: { max: 5 } }
@@ -442,6 +442,6 @@ quiz:
     - text: { en: Startup, zh-CN: 启动探针 }
       because:
         en: It no longer runs once the container has started.
-        zh-CN: 容器启动完成后，它就不再执行了。
+        zh-CN: 容器启动完成后，启动探针就不再执行。
 lesson: three-probes
 docs: /docs/tasks/configure-pod-container/configure-liveness-readiness-startup-probes/

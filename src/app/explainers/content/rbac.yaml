@@ -6,7 +6,7 @@ wordings:
   zh-CN: [RBAC 的原理, ServiceAccount 的作用, Role 和 ClusterRole 的区别, RoleBinding 和 ClusterRoleBinding 的区别, 如何给用户或 Pod 授权, 集群的权限管理]
 answer:
   en: Nobody may do anything, until a rule grants it. In role-based access control (RBAC), a Role lists verbs on resources in one namespace, and a RoleBinding gives it to users, groups or ServiceAccounts, the identities of pods. A ClusterRole with a ClusterRoleBinding does the same for the whole cluster.
-  zh-CN: 没有规则授权，任何操作都不允许。在基于角色的访问控制（RBAC）中，Role 列出在一个命名空间里可以对哪些资源做哪些操作，RoleBinding 把它授予用户、组或 ServiceAccount（Pod 的身份）。ClusterRole 配上 ClusterRoleBinding，则在整个集群生效。
+  zh-CN: 没有规则授权，任何操作都不允许。在基于角色的访问控制（RBAC）中，Role 列出在一个命名空间里可以对哪些资源做哪些操作，RoleBinding 把这些权限授予用户、组或 ServiceAccount（Pod 的身份）。ClusterRole 配上 ClusterRoleBinding，则在整个集群生效。
 
 cluster: { nodes: 1 }
 files:
@@ -81,7 +81,7 @@ stops:
   - name: { en: An identity for a pod, zh-CN: Pod 的身份 }
     text:
       en: 'A guard asks who you are before opening a door, and so does the API server. People are users, while [this monitoring pod](pods/default/monitor) is a **ServiceAccount**, [robot](serviceaccounts/default/robot), and proves it with a mounted token. Watch us list pods in its name, with `--as`. We [are refused](#access-request): nothing has been granted yet.'
-      zh-CN: 门卫开门之前要先问你是谁，API 服务器也一样。人的身份是用户，[这个监控 Pod](pods/default/monitor) 的身份则是 **ServiceAccount**（服务账号）[robot](serviceaccounts/default/robot)，凭挂载进来的令牌证明。看，我们用 `--as` 以它的名义列出 Pod，[却被拒绝](#access-request)：还没有人给它授权。
+      zh-CN: 门卫开门之前要先问你是谁，API 服务器也一样。人的身份是用户，[这个监控 Pod](pods/default/monitor) 的身份则是 **ServiceAccount**（服务账号）[robot](serviceaccounts/default/robot)，靠挂载到 Pod 里的令牌来证明。看，我们用 `--as` 以 robot 的名义列出 Pod，[请求却被拒绝](#access-request)：还没有人给这个账号授权。
     keywords: [ServiceAccount, SA, token, Forbidden, cannot list resource, '403', 服务账户]
     do:
       - &list
@@ -99,7 +99,7 @@ stops:
   - name: { en: A Role lists permissions, zh-CN: Role 列出权限 }
     text:
       en: Permissions are written in a **Role**, so that many accounts can share them. Each rule pairs resources, such as pods, with **verbs**, the things that may be done to them. We create [a Role that can read pods](#object-Role-reader), but the request is [still refused](#access-request), because a Role does not say who has it.
-      zh-CN: 权限写在 **Role**（角色）里，方便多个账号共用。每条规则写明资源（比如 Pod）和**动词**，即允许对它做的操作。我们创建了[一个能读取 Pod 的 Role](#object-Role-reader)，请求却[仍被拒绝](#access-request)，因为 Role 并没有说这些权限归谁。
+      zh-CN: 权限写在 **Role**（角色）里，方便多个账号共用。每条规则写明资源（比如 Pod）和**动词**，即允许对资源执行的操作。我们创建了[一个能读取 Pod 的 Role](#object-Role-reader)，请求却[仍被拒绝](#access-request)，因为 Role 并没有说这些权限归谁。
     keywords: [verbs, 角色]
     poll:
       question: { en: We create a Role that can list pods. Who gains that right?, zh-CN: 创建一个能列出 Pod 的 Role，谁会得到这项权限？ }
@@ -123,7 +123,7 @@ stops:
     play: [access_unbound]
     says:
       en: The Role allows reading pods, but nothing connects it to robot.
-      zh-CN: Role 允许读取 Pod，但它和 robot 还没有关联。
+      zh-CN: Role 允许读取 Pod，但还没有与 robot 关联。
     goal: *refused
 
   - name: { en: A binding grants them, zh-CN: 绑定之后才生效 }
@@ -139,7 +139,7 @@ stops:
     play: [access_granted]
     says:
       en: The binding gives the Role to robot, which may now list pods.
-      zh-CN: 绑定把 Role 授予了 robot，它可以列出 Pod 了。
+      zh-CN: 绑定把 Role 授予了 robot，现在 robot 可以列出 Pod 了。
     goal: &allowed
       ran: { command: --as, exitCode: 0 }
 
@@ -156,7 +156,7 @@ stops:
     play: [refused]
     says:
       en: robot may read pods, but no rule lets it delete one.
-      zh-CN: robot 可以读取 Pod，但没有规则允许它删除。
+      zh-CN: robot 可以读取 Pod，但没有规则允许它删除 Pod。
     goal: *refused
     choices:
       - label: { en: other resource, zh-CN: 换资源 }
@@ -213,7 +213,7 @@ stops:
   - name: { en: Write a Role, zh-CN: 自己写一个 Role }
     text:
       en: Now robot gets only [a Role of yours](#object-Role-logs), which allows each of its verbs on each of its resources. Parts of an object, such as a pod’s log, are **subresources** with permissions of their own. `kubectl logs` fetches the pod first, and then its log.
-      zh-CN: 现在 robot 只有[你写的这个 Role](#object-Role-logs)：其中每个动词都可以用于每种资源。Pod 的日志这类附属部分是**子资源**，需要单独授权。`kubectl logs` 会先获取 Pod，再读取它的日志。
+      zh-CN: 现在 robot 只有[你写的这个 Role](#object-Role-logs)：其中每个动词都可以用于每种资源。对象的附属部分（如 Pod 的日志）叫作**子资源**，需要单独授权。`kubectl logs` 会先获取 Pod，再读取它的日志。
     keywords: [subresource, pods/log, 子资源]
     knobs:
       - { name: resources, label: { en: Resources, zh-CN: 资源 }, set: [pods, pods/log, secrets], start: pods }
@@ -249,7 +249,7 @@ stops:
         says: { en: The Role is rejected. A rule needs at least one resource and one verb., zh-CN: Role 没能创建：一条规则至少要有一种资源和一个动词。 }
       - seen: { verb: null }
         says: { en: 'The Role allows kubectl $KNOB(request.command).', zh-CN: 这个 Role 允许执行 kubectl $KNOB(request.command)。 }
-      - says: { en: 'Refused: no rule allows $SEEN(verb) on $SEEN(resource).', zh-CN: 被拒绝了：没有规则允许对 $SEEN(resource) 执行 $SEEN(verb)。 }
+      - says: { en: 'Refused: no rule allows $SEEN(verb) on $SEEN(resource).', zh-CN: 请求被拒绝：没有规则允许对 $SEEN(resource) 执行 $SEEN(verb)。 }
     turn:
       ask: { en: 'let robot read logs, and grant nothing more than that needs.', zh-CN: 让 robot 能读日志，多余的权限一项也不给。 }
       goal:

@@ -62,7 +62,7 @@ stops:
   - name: { en: A new node, zh-CN: 新节点加入 }
     text:
       en: 'We add [a third node](nodes//node-3) and wait five minutes. It stays empty. No pod is waiting, so the scheduler has nothing to decide, and the Deployment has the six pods that it wants. This is deliberate: a running pod cannot be carried over, and stopping it would cost its connections and its memory.'
-      zh-CN: 我们加入[第三个节点](nodes//node-3)，等了五分钟，它还是空的。没有 Pod 在等节点，调度器无事可做；Deployment 要的六个 Pod 也一个不少。这是有意为之：运行中的 Pod 搬不走，而停掉它，连接和内存里的东西就都丢了。
+      zh-CN: 我们加入[第三个节点](nodes//node-3)，等了五分钟，节点还是空的。没有 Pod 在等节点，调度器无事可做；Deployment 要的六个 Pod 也一个不少。这是有意为之：运行中的 Pod 搬不走，而一旦停掉，连接和内存里的数据就都丢了。
     do:
       - fault: { type: nodeAdd, node: { name: node-3 } }
       - run: sleep 300
@@ -78,7 +78,7 @@ stops:
   - name: { en: “Moving” a pod, zh-CN: “挪动”一个 Pod }
     text:
       en: So “moving” a pod really means deleting it, and letting its Deployment create another. The replacement has a new name and gets a decision of its own, in which [the new node](nodes//node-3) scores best. A crash is not enough, because the node restarts the container inside the same pod.
-      zh-CN: 所以“挪动”Pod，其实是删掉它，再由 Deployment 补一个。补上来的是名字不同的新 Pod，要重新调度，这时[新节点](nodes//node-3)得分最高。光是崩溃还不够，因为节点只会在原来的 Pod 里重启容器。
+      zh-CN: 所以“挪动”Pod，其实是删掉它，再由 Deployment 补一个。补上来的是名字不同的新 Pod，要重新调度，这时[新节点](nodes//node-3)得分最高。光是容器崩溃还不够，因为节点只会在原来的 Pod 里重启容器。
     poll:
       question:
         en: Which of these gets a pod onto node-3?
@@ -92,7 +92,7 @@ stops:
         - en: A crashed container is restarted in the same pod, which stays on its node.
           zh-CN: 崩溃的容器会在原来的 Pod 里重启，Pod 仍留在原来的节点上。
         - en: Even after a restart, the scheduler places only pods that have no node yet.
-          zh-CN: 即使重启，调度器也只安排还没有节点的 Pod。
+          zh-CN: 调度器即使重启，也只安排还没有节点的 Pod。
     label: { en: Delete a pod, zh-CN: 删除一个 Pod }
     do:
       - run: kubectl delete pod $POD(web@node-1)
@@ -102,7 +102,7 @@ stops:
     subject: [ newPods ]
     says:
       en: The deleted pod is replaced by a new one, which goes to node-3.
-      zh-CN: 被删的 Pod 由一个新 Pod 顶替，它去了 node-3。
+      zh-CN: 被删的 Pod 有了替补，新 Pod 去了 node-3。
     goal:
       objects: { kind: pods, selector: app=web, where: { spec.nodeName: node-3 }, count: 1 }
     choices:
@@ -120,7 +120,7 @@ stops:
   - name: { en: Replace them all, zh-CN: 全部换一遍 }
     text:
       en: A **rollout restart** replaces every pod, a few at a time, so the application keeps running. [Each new pod](newPods) gets a decision of its own, and this time every node gets two. The descheduler, a separate project that is not simulated here, automates this by evicting badly placed pods.
-      zh-CN: '**滚动重启**会分批换掉所有 Pod，期间始终有副本在运行。[每个新 Pod](newPods) 都要重新调度，这次正好每个节点两个。Descheduler 是一个独立的项目，能自动驱逐位置不合适的 Pod，这里没有模拟它。'
+      zh-CN: '**滚动重启**会分批换掉所有 Pod，期间始终有副本在运行。[每个新 Pod](newPods) 都要重新调度，这次正好每个节点两个。Descheduler 是一个独立的项目，能自动驱逐位置不合适的 Pod，这里没有模拟。'
     keywords: [ descheduler, rollout restart, 重调度 ]
     do:
       - run: kubectl rollout restart deployment web
@@ -140,7 +140,7 @@ quiz:
   stop: 2
   ask:
     en: Which of these can appear on a newly added node without anybody doing anything more?
-    zh-CN: 新节点加入后，不再做任何操作，哪种 Pod 可能出现在它上面？
+    zh-CN: 新节点加入后，不再做任何操作，哪种 Pod 可能出现在该节点上？
   options:
     - text:
         en: A pod from the busiest node
@@ -154,12 +154,12 @@ quiz:
       right: true
       because:
         en: It has no node yet, and a new node makes the scheduler try it again.
-        zh-CN: 它还没有节点，新节点加入会让调度器重试。
+        zh-CN: 这种 Pod 还没有节点，新节点加入后调度器会重试。
     - text:
         en: A pod that keeps crashing
         zh-CN: 反复崩溃的 Pod
       because:
         en: Its container is restarted on the same node.
-        zh-CN: 它的容器只会在原节点上重启。
+        zh-CN: 崩溃的容器只会在原节点上重启。
 lesson: maintenance
 docs: /docs/concepts/workloads/pods/pod-lifecycle/

@@ -87,7 +87,7 @@ stops:
   - name: { en: Rolling, zh-CN: 滚动更新 }
     text:
       en: 'Your shop has a new version, and customers are in it right now. By default, [a Deployment](deployments.apps/default/shop) makes a **rolling update**, which replaces a few pods at a time. Watch ours go from 1.0 to 2.0: no request fails. But [for a while](#lanes) both versions answer, so they must be able to work with the same data.'
-      zh-CN: 网店有了新版本，可此刻正有顾客在用。[Deployment](deployments.apps/default/shop) 默认采用**滚动更新**，每次替换少量 Pod。看，我们的网店从 1.0 升到 2.0，没有一个请求失败。不过[有一段时间](#lanes)两个版本都在响应，所以它们必须能共用同一份数据。
+      zh-CN: 网店有了新版本，可此刻正有顾客在用。[Deployment](deployments.apps/default/shop) 默认采用**滚动更新**，每次替换少量 Pod。看，我们的网店从 1.0 升到 2.0，没有一个请求失败。不过[有一段时间](#lanes)两个版本都在响应，所以新旧版本必须能共用同一份数据。
     do:
       - run: kubectl set image deployment/shop shop=gcr.io/google-samples/hello-app:2.0
     play: [createReplicaSet, roundReplace, roundLast]
@@ -105,7 +105,7 @@ stops:
   - name: { en: Recreate, zh-CN: 重建 }
     text:
       en: Some versions must not run together, perhaps because the new one changes the format of the data. **Recreate** stops all old pods before it creates any new one. We go back to 1.0, and release again in that way. The versions never meet, but [every request fails](#lanes) until a new pod is ready. Ours needs four seconds to start.
-      zh-CN: 有些版本不能同时运行，比如新版本改了数据的格式。**Recreate** 先停掉全部旧 Pod，然后才创建新的。我们退回 1.0，用这种策略再发布一次。两个版本从不碰面，但在新 Pod 就绪之前，[所有请求都会失败](#lanes)。这里的程序启动需要四秒。
+      zh-CN: 有些版本不能同时运行，比如新版本改了数据的格式。**Recreate** 先停掉全部旧 Pod，然后才创建新 Pod。我们退回 1.0，用这种策略再发布一次。两个版本不会同时运行，但在新 Pod 就绪之前，[所有请求都会失败](#lanes)。这里的程序启动需要四秒。
     do:
       - run: kubectl rollout undo deployment/shop
       - apply: shop.yaml
@@ -127,7 +127,7 @@ stops:
   - name: { en: Blue-green, zh-CN: 蓝绿发布 }
     text:
       en: 'A **blue-green** release avoids both the mix and the gap, at the price of twice the pods. The colours are only nicknames for two full sets. We start again with two Deployments: [old](deployments.apps/default/old) runs 1.0, and [new](deployments.apps/default/new) runs 2.0. [The Service](services/default/shop) selects only the label `track=old`, so we can test the new set in peace. We send 24 requests, and count who answers.'
-      zh-CN: '**蓝绿发布**既不混用版本，也不中断服务，代价是 Pod 的数量翻倍。“蓝”“绿”只是两整套 Pod 的代号。我们从头再来，这次用两个 Deployment：[old](deployments.apps/default/old) 运行 1.0，[new](deployments.apps/default/new) 运行 2.0。[Service](services/default/shop) 只选带 `track=old` 标签的 Pod，新的一套可以从容测试。我们发 24 个请求，数数各版本响应几个。'
+      zh-CN: '**蓝绿发布**既不混用版本，也不中断服务，代价是 Pod 的数量翻倍。“蓝”“绿”只是两整套 Pod 的代号。我们从头再来，这次用两个 Deployment：[old](deployments.apps/default/old) 运行 1.0，[new](deployments.apps/default/new) 运行 2.0。[Service](services/default/shop) 只选带 `track=old` 标签的 Pod，新的一套可以从容测试。我们发 24 个请求，数数各版本响应了多少个。'
     keywords: [blue-green, blue/green deployment, 蓝绿部署]
     do:
       - visitors: { service: shop, rate: 0 }
@@ -152,11 +152,11 @@ stops:
   - name: { en: Change the selector, zh-CN: 修改选择算符 }
     text:
       en: The release itself is one edit. We make [the Service](services/default/shop) select `track=new`, and within moments all new connections go to 2.0. Those that are already open stay where they are. No pod starts or stops, so the way back is just as quick, for as long as we keep [the old pods](pods/default/old-*). A fault, however, reaches every visitor at once.
-      zh-CN: 真正的发布只是改一处配置。我们让 [Service](services/default/shop) 改选 `track=new`，片刻之后新连接就全部转向 2.0，已经建立的连接则留在原处。其间没有 Pod 启动或停止，所以只要[旧 Pod](pods/default/old-*) 还留着，切回去也一样快。不过新版本一旦有问题，所有访客会同时受影响。
+      zh-CN: 真正发布时，只需改一处配置。我们让 [Service](services/default/shop) 改选 `track=new`，片刻之后新连接就全部转向 2.0，已经建立的连接则留在原处。其间没有 Pod 启动或停止，所以只要[旧 Pod](pods/default/old-*) 还留着，切回去也一样快。不过新版本一旦有问题，所有访客会同时受影响。
     poll:
       question:
         en: We make the Service select the new pods. What happens to the old ones?
-        zh-CN: 让 Service 改选新的 Pod，旧的那些会怎样？
+        zh-CN: 让 Service 改选新的 Pod，旧 Pod 会怎样？
       options:
         - { en: They are deleted one by one, zh-CN: 被一个接一个地删除 }
         - { en: They are updated to 2.0, zh-CN: 被更新到 2.0 }
@@ -166,7 +166,7 @@ stops:
         - en: A Service only chooses which pods get the requests. It never deletes a pod.
           zh-CN: Service 只决定把请求发给哪些 Pod，从不删除 Pod。
         - en: The old pods belong to their own Deployment, which we have not changed, so they stay at 1.0.
-          zh-CN: 旧 Pod 属于它们自己的 Deployment，我们没有改动它，所以它们仍是 1.0。
+          zh-CN: 旧 Pod 所属的 Deployment 没有改动，所以这些 Pod 仍是 1.0。
     do:
       - { apply: service.yaml, replace: [{ from: 'track: old', to: 'track: new' }] }
       - *count
@@ -201,7 +201,7 @@ stops:
     subject: [services/default/shop]
     says:
       en: One pod in four runs 2.0, so on average it gets a quarter of the requests.
-      zh-CN: 四个 Pod 里有一个是 2.0，它平均得到四分之一的请求。
+      zh-CN: 四个 Pod 里有一个是 2.0，平均能分到四分之一的请求。
     goal:
       - objects: { kind: pods, count: 4 }
       - ran: { command: curl, output: { matches: '\d Version: 1.0.0\s+\d+ Version: 2.0.0' } }
@@ -216,7 +216,7 @@ stops:
           en: 2.0 has $SEEN(newPods|pod|pods) against $SEEN(oldPods), and answered $SEEN(answers) of 24 requests. Each goes to a pod at random.
           zh-CN: 新旧 Pod 数为 $SEEN(newPods) 比 $SEEN(oldPods)，24 个请求里有 $SEEN(answers) 个由 2.0 响应。每个请求都随机分给一个 Pod。
     turn:
-      ask: { en: 'give 2.0 one request in six, on average.', zh-CN: 让 2.0 平均得到六分之一的请求。 }
+      ask: { en: 'give 2.0 one request in six, on average.', zh-CN: 让 2.0 平均分到六分之一的请求。 }
       seen: { oldPods: 5, newPods: 1 }
       parts:
         oldPods: { en: 'five shares for 1.0', zh-CN: '1.0 占五份' }
@@ -242,6 +242,6 @@ quiz:
       because: { en: 'It goes on to the end as long as the new pods are ready, whatever they answer.', zh-CN: 只要新 Pod 就绪，更新就会进行到底，不管响应的内容对不对。 }
     - text: { en: A canary, zh-CN: 金丝雀发布 }
       right: true
-      because: { en: The new version keeps its small share until you decide., zh-CN: 在你做出决定之前，新版本始终只有一小部分流量。 }
+      because: { en: The new version keeps its small share until you decide., zh-CN: 在你做出决定之前，新版本始终只接收一小部分流量。 }
 lesson: a-share-for-the-new
 docs: /docs/concepts/workloads/management/#canary-deployments

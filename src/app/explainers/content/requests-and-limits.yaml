@@ -17,7 +17,7 @@ wordings:
     - 节点还有剩余内存，为什么提示资源不足
 answer:
   en: A request is what is reserved for a program, and a limit is the most that it may use. The scheduler counts only requests, while at its CPU limit a container is throttled, and beyond its memory limit it is killed. Together they set the pod’s QoS class, and a node short of memory first evicts pods that exceed their requests.
-  zh-CN: 一个是为程序预留的量，另一个是它最多能用的量。调度器只看资源请求；资源限制则管运行时的用量，CPU 到了限制值会被限流，内存超限则容器被杀死。两者共同决定 Pod 的 QoS 类；节点内存不足时，用量超过请求值的 Pod 最先被驱逐。
+  zh-CN: 前者是为程序预留的量，后者是程序最多能用的量。调度器只看资源请求；资源限制则管运行时的用量，CPU 到了限制值会被限流，内存超限则容器被杀死。两者共同决定 Pod 的 QoS 类；节点内存不足时，用量超过请求值的 Pod 最先被驱逐。
 cluster:
   nodes:
     - { name: node-1, cpu: 4, memory: 2Gi }
@@ -99,7 +99,7 @@ stops:
   - name: { en: An idle node that is full, zh-CN: 闲着，却已经满了 }
     text:
       en: 'A restaurant can be empty and yet fully booked. A pod’s booking is its **request**, and the scheduler adds up only those, never what is really used. The pod `idle` has reserved 3 of [this node’s](nodes//node-1) 4 CPUs and [uses almost none](#chapter-output). Watch [a pod that requests 2](pods/default/web): it does not fit.'
-      zh-CN: 餐馆里空无一人，座位却可能已经订满。Pod 的预订叫**资源请求**，调度器只把请求值加起来，从不看实际用量。`idle` 预留了[这个节点](nodes//node-1) 4 个 CPU 中的 3 个，[几乎一点没用](#chapter-output)。再看[请求 2 个 CPU 的 Pod](pods/default/web)：它放不下。
+      zh-CN: 餐馆里空无一人，座位却可能已经订满。Pod 的预订叫**资源请求**，调度器只把请求值加起来，从不看实际用量。`idle` 预留了[这个节点](nodes//node-1) 4 个 CPU 中的 3 个，[几乎一点没用](#chapter-output)。再看[请求 2 个 CPU 的 Pod](pods/default/web)：节点已经放不下它了。
     do:
       - apply: web.yaml
       - run: kubectl top pod idle
@@ -111,14 +111,14 @@ stops:
     subject: [pods/default/web]
     says:
       en: The node is almost idle, but its CPUs are reserved, so web does not fit.
-      zh-CN: 节点几乎空闲，但 CPU 已被预留，web 放不下。
+      zh-CN: 节点几乎空闲，但 CPU 已被预留，放不下 web。
     goal:
       objects: { kind: pods, selector: app=web, where: { 'status.conditions[type=PodScheduled].message': { contains: Insufficient cpu } }, count: 1 }
 
   - name: { en: A busy pod, zh-CN: 一个忙碌的 Pod }
     text:
       en: A request does not cap a container. Only a **limit** does, and the node’s kernel enforces it. [The pod busy](pods/default/busy) tries to use a whole CPU, which is `1000m`. It may borrow what `idle` leaves unused, up to its limit, if any.
-      zh-CN: 请求值并不约束容器能用多少，管这件事的是**资源限制**，由节点的内核执行。[busy](pods/default/busy) 想用满一个 CPU，也就是 `1000m`。`idle` 没用上的 CPU 它可以借用，但若设了限制值，就不能超过。
+      zh-CN: 请求值并不约束容器能用多少，管这件事的是**资源限制**，由节点的内核执行。[busy](pods/default/busy) 想用满一个 CPU，也就是 `1000m`。`idle` 闲置的 CPU 可以借给 busy，但如果设了限制值，用量就不能超过该值。
     poll:
       question:
         en: busy requests 0.25 CPUs, is limited to 0.5, and wants 1. It gets…
@@ -156,20 +156,20 @@ stops:
       $KNOB(limit.line)
     says:
       en: busy gets twice its request, and is throttled (slowed down) at half a CPU.
-      zh-CN: busy 用到了请求值的两倍，达到限制值半个 CPU 时被限流。
+      zh-CN: busy 用到了请求值的两倍，达到限制值（0.5 个 CPU）时被限流。
     goal:
       output: { of: kubectl top pod busy, matches: \s(49\d|50\d)m\s }
     measures:
       used: { output: kubectl top pod busy, match: '\s(\d+)m\s' }
     results:
       - seen: { used: { min: 900 } }
-        says: { en: 'It requests $KNOB(reserved)m, and uses $SEEN(used)m, as long as no other pod needs that.', zh-CN: 它请求 $KNOB(reserved)m，只要别的 Pod 用不着，就能用到 $SEEN(used)m。 }
-      - says: { en: 'It requests $KNOB(reserved)m, and is throttled (slowed down) at $SEEN(used)m.', zh-CN: 它请求 $KNOB(reserved)m，用到 $SEEN(used)m 时被限流。 }
+        says: { en: 'It requests $KNOB(reserved)m, and uses $SEEN(used)m, as long as no other pod needs that.', zh-CN: busy 请求 $KNOB(reserved)m，只要别的 Pod 用不着，就能用到 $SEEN(used)m。 }
+      - says: { en: 'It requests $KNOB(reserved)m, and is throttled (slowed down) at $SEEN(used)m.', zh-CN: busy 请求 $KNOB(reserved)m，用到 $SEEN(used)m 时被限流。 }
 
   - name: { en: Three classes, zh-CN: 三种 QoS 类 }
     text:
       en: These numbers give each pod a **quality of service (QoS) class**. `idle` is Guaranteed, because its requests equal its limits for both CPU and memory. Its limits alone would have been enough, because a limit without a request also becomes the request. We add [cache](pods/default/cache), which states no numbers and so is BestEffort, although it uses 900 MiB. Everything in between, like `busy`, is [Burstable](#chapter-output).
-      zh-CN: 这些数值还决定了 Pod 的**服务质量（QoS）类**。`idle` 的 CPU 和内存都是请求值等于限制值，属于 Guaranteed。其实只写限制值也行：请求值不写，就默认等于限制值。新加的 [cache](pods/default/cache) 实际用了 900 MiB，却两者都没写，属于 BestEffort。其余的 Pod 都是 [Burstable](#chapter-output)，比如 `busy`。
+      zh-CN: 这些数值还决定了 Pod 的**服务质量（QoS）类**。`idle` 的 CPU 和内存都是请求值等于限制值，属于 Guaranteed。其实只写限制值也行：没写的请求值默认等于限制值。新加的 [cache](pods/default/cache) 实际用了 900 MiB，却两者都没写，属于 BestEffort。其余的 Pod 都是 [Burstable](#chapter-output)，比如 `busy`。
     keywords: [ QoS, Guaranteed, Burstable, BestEffort ]
     do:
       - apply: cache.yaml
@@ -187,7 +187,7 @@ stops:
   - name: { en: Who is evicted, zh-CN: 谁会被驱逐 }
     text:
       en: Borrowed CPU can be taken back, but borrowed memory cannot. [db](pods/default/db) requests 1200 MiB and fits, but as it uses them, [the node runs short](#chapter-output). Its agent, the kubelet, then **evicts** (ends) a pod. It begins with those that use more than they requested, so [cache](pods/default/cache) goes, although `db` uses more.
-      zh-CN: 借出去的 CPU 随时能收回，内存却不行。[db](pods/default/db) 请求 1200 MiB，放得下；等它真把内存用起来，[节点就吃紧了](#chapter-output)。这时 kubelet 会**驱逐** Pod，也就是终止它，而且先挑用量超过请求值的。被驱逐的是 [cache](pods/default/cache)，尽管 `db` 用得更多。
+      zh-CN: 借出去的 CPU 随时能收回，内存却不行。[db](pods/default/db) 请求 1200 MiB，节点放得下；等它真把内存用起来，[节点的内存就吃紧了](#chapter-output)。这时 kubelet 会**驱逐** Pod，也就是将其终止，而且先挑用量超过请求值的 Pod。被驱逐的是 [cache](pods/default/cache)，尽管 `db` 用得更多。
     keywords: [ Evicted, 'The node was low on resource: memory', MemoryPressure, node-pressure eviction, 节点压力驱逐 ]
     do:
       - run: kubectl delete pod busy
@@ -248,12 +248,12 @@ quiz:
   stop: 1
   ask:
     en: A node has 4 CPUs to give to pods. Each of your pods requests 1 CPU, has a limit of 2, and uses 0.1. How many fit?
-    zh-CN: 节点有 4 个 CPU 可供分配。每个 Pod 请求 1 个，限制为 2 个，实际用 0.1 个。能放下几个？
+    zh-CN: 节点有 4 个 CPU 可供分配。每个 Pod 请求 1 个，限制为 2 个，实际用 0.1 个。节点能放下几个 Pod？
   options:
     - text: '2'
       because:
         en: The scheduler ignores limits. They may add up to more than the node has.
-        zh-CN: 调度器不看限制值，它们加起来可以超过节点的容量。
+        zh-CN: 调度器不看限制值，限制值的总和可以超过节点的容量。
     - text: '4'
       right: true
       because:

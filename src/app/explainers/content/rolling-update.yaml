@@ -9,7 +9,7 @@ wordings:
   zh-CN: [Deployment 的升级过程, Deployment 有哪些更新策略, maxSurge 和 maxUnavailable 的含义, 如何不停机发布新版本, 发布失败后如何回退到上一个版本]
 answer:
   en: The old copies are replaced a few at a time, so that some always answer. A broken version stops the update, but only you can roll it back.
-  zh-CN: 每次只换掉少量旧程序，保证始终有程序在响应。有问题的版本会让更新停下来，但要不要回滚，得你自己动手。
+  zh-CN: 每次只换掉少量旧程序，保证始终有程序在响应。有问题的版本会让更新停下来，但回滚得你自己动手。
 
 files:
   - name: Dockerfile
@@ -94,7 +94,7 @@ stops:
       zh-CN: 先让访客来访问[你的 Pod](pods/default/site-*)。接下来，**滚动更新**会把这些 Pod 分批换掉。
     note:
       en: A Deployment keeps three pods of version 1 running behind a Service, which uses every ready pod, whatever its version. We want to replace all three while visitors keep coming.
-      zh-CN: Deployment 维持着三个 v1 的 Pod。它们在同一个 Service 后面，只要就绪就能收到流量，不区分版本。我们要在访客不断访问的同时，把这三个都换掉。
+      zh-CN: Deployment 维持着三个 v1 的 Pod。它们在同一个 Service 后面，只要就绪就能收到流量，不区分版本。我们要在访客不断访问的同时，把这三个 Pod 都换掉。
     do:
       - visitors: { service: site, rate: 10 }
     play: [visitorsSet]
@@ -141,7 +141,7 @@ stops:
       right: 1
       whyNot:
         - en: With three pods, the default strategy lets none be missing, so a new pod must be ready before an old one stops.
-          zh-CN: 三个副本时，默认策略一个也不许少，所以要等新 Pod 就绪，才能停掉旧的。
+          zh-CN: 有三个副本时，默认策略不允许缺少任何一个，所以要等新 Pod 就绪，才能停掉旧 Pod。
         - en: A Deployment never changes the image of a running pod. It makes new pods from the changed template.
           zh-CN: Deployment 不会改动运行中的 Pod 的镜像，而是按修改后的模板创建新 Pod。
     do:
@@ -173,7 +173,7 @@ stops:
               maxUnavailable: 1
         says:
           en: An old pod is stopping and no longer counts. Only two remain in the Service.
-          zh-CN: 一个旧 Pod 正在停止，不再计入总数，Service 里只剩两个。
+          zh-CN: 一个旧 Pod 正在停止，不再计入总数，Service 后端只剩两个 Pod。
         goal:
           objects: { kind: pods, count: 2, where: { 'spec.containers[0].image': student/site:v1, metadata.deletionTimestamp: { exists: false } } }
 
@@ -182,11 +182,11 @@ stops:
       zh-CN: 逐个替换
     text:
       en: Two settings protect [the visitors](#visitor-window). A **probe** tests a container, and a **readiness probe** must pass before its pod gets visits. A **preStop** pause lets an old pod answer its last ones.
-      zh-CN: 有两项设置能让[访客](#visitor-window)不受影响。**探针**用来检查容器，通过了**就绪探针**，Pod 才会收到请求。**preStop** 则让旧 Pod 稍等片刻再停，处理完最后几个请求。
+      zh-CN: 有两项设置能让[访客](#visitor-window)不受影响。**探针**用来检查容器，Pod 通过了**就绪探针**，才会收到请求。**preStop** 则让旧 Pod 稍等片刻再停，处理完最后几个请求。
     keywords: [zero downtime, 零停机, 滚动升级, 平滑升级]
     note:
       en: 'An old pod may go only when a new one is ready. For a moment both versions serve traffic, so they must be compatible. The old ReplicaSet stays, scaled to zero, as history.'
-      zh-CN: 只有新 Pod 就绪后，才能停掉一个旧 Pod。有一段时间两个版本同时接收流量，所以它们必须兼容。最后旧的 ReplicaSet 缩到零，作为历史保留。
+      zh-CN: 只有新 Pod 就绪后，才能停掉一个旧 Pod。有一段时间两个版本同时接收流量，所以必须互相兼容。最后旧的 ReplicaSet 缩到零，作为历史保留。
     play: [roundReplace, roundLast]
     view: *cluster
     lines: |
@@ -287,7 +287,7 @@ stops:
     keywords: [kubectl rollout undo, rollout history, revisionHistoryLimit, 回退]
     note:
       en: 'Undo copies the previous template back into the Deployment. Its pods still run, so the broken ReplicaSet is only scaled to zero. No request failed: the readiness probe kept visitors from pods that were still starting, and a preStop pause let the old ones leave the Service before they stopped.'
-      zh-CN: 回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：就绪探针使请求不会发给还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。
+      zh-CN: 回滚就是把上一个模板写回 Deployment。对应的 ReplicaSet 仍有三个就绪的 Pod，控制器只需把出错的 ReplicaSet 缩到零。全程没有请求失败：有了就绪探针，请求不会发给还在启动的 Pod，preStop 的等待则让旧 Pod 先退出 Service 再停止。
     do:
       - run: kubectl rollout undo deployment/site
     play: [deletePods]
@@ -295,7 +295,7 @@ stops:
     subject: [deployments.apps/default/site]
     says:
       en: Only the broken pod goes. The others never stopped.
-      zh-CN: 回滚只删掉了出错的 Pod，其余的一直在运行。
+      zh-CN: 回滚只删掉了出错的 Pod，其余 Pod 一直在运行。
     goal:
       - objects: { kind: pods, count: 3 }
       - objects: { kind: pods, count: 3, where: { 'spec.containers[0].image': 'student/site:v2' } }
@@ -315,10 +315,10 @@ stops:
     deeper: true
     text:
       en: Extra pods cost room, and missing ones cost capacity. Allow more of either, and the update takes fewer rounds. Here [five pods](pods/default/site-*) are replaced, and each needs five seconds to start.
-      zh-CN: Pod 多了要占资源，少了会降低处理能力。这两项放得越宽，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/site-*)，每个启动需要五秒。
+      zh-CN: Pod 多了要占资源，少了会降低处理能力。这两项设置越宽松，更新所需的轮数就越少。这里要替换[五个 Pod](pods/default/site-*)，每个 Pod 启动需要五秒。
     note:
       en: Extra pods cost room, and missing ones cost capacity. Allowing more of either saves rounds.
-      zh-CN: Pod 多了要占资源，少了会降低处理能力。这两项放得越宽，轮数就越少。
+      zh-CN: Pod 多了要占资源，少了会降低处理能力。这两项设置越宽松，更新的轮数就越少。
     knobs:
       - { name: surge, label: { en: Pods that may be extra, zh-CN: 最多可多几个 Pod }, min: 0, max: 5, start: 1 }
       - { name: missing, label: { en: Pods that may be missing, zh-CN: 最多可缺几个 Pod }, min: 0, max: 5, start: 0 }
@@ -357,7 +357,7 @@ stops:
         says: { en: 'It took $SEEN(took) s, and for a while no pod was ready.', zh-CN: 用了 $SEEN(took) 秒，其间一度没有任何就绪的 Pod。 }
       - says:
           en: It took $SEEN(took) s, with at least $SEEN(least) ready and at most $SEEN(most) pods.
-          zh-CN: 用了 $SEEN(took) 秒，Pod 最少时有 $SEEN(least) 个就绪，最多时共 $SEEN(most) 个。
+          zh-CN: 用了 $SEEN(took) 秒，就绪的 Pod 最少时有 $SEEN(least) 个，Pod 总数最多时有 $SEEN(most) 个。
     turn:
       ask: { en: 'finish within 16 s, with at least four ready and at most seven pods.', zh-CN: 在 16 秒内完成，至少四个 Pod 就绪，总数不超过七个。 }
       seen: { took: { max: 16 }, least: { min: 4 }, most: { max: 7 } }
@@ -380,10 +380,10 @@ quiz:
     zh-CN: '某 Deployment 有十个副本，设置了 `maxSurge: 3` 和 `maxUnavailable: 2`。你发布的新版本始终无法就绪，最后还有几个旧 Pod 在服务？'
   options:
     - text: { en: Seven, zh-CN: 七个 }
-      because: { en: 'The 3 limits the extra pods, not the missing ones.', zh-CN: 3 限制的是多出的 Pod，不是缺少的。 }
+      because: { en: 'The 3 limits the extra pods, not the missing ones.', zh-CN: 3 限制的是多出的 Pod，不是缺少的 Pod。 }
     - text: { en: Eight, zh-CN: 八个 }
       right: true
-      because: { en: Two may go at once. The others wait for new pods to become ready., zh-CN: 有两个可以立即停掉，其余的要等新 Pod 就绪。 }
+      because: { en: Two may go at once. The others wait for new pods to become ready., zh-CN: 两个旧 Pod 可以立即停掉，其余的要等新 Pod 就绪。 }
     - text: { en: All ten, zh-CN: 十个都在 }
       because: { en: 'That would take `maxUnavailable: 0`.', zh-CN: '那需要设置 `maxUnavailable: 0`。' }
 lesson: site-release

@@ -15,7 +15,7 @@ wordings:
     - 调度算法有哪些
 answer:
   en: It rules out the machines that cannot run the program, gives the others points, and takes the best. It counts what pods have requested, not what they use.
-  zh-CN: 先排除不能运行这个程序的机器，再给剩下的打分，选出最好的。调度器看的是各个 Pod 请求的资源，而不是实际用量。
+  zh-CN: 先排除不能运行这个程序的机器，再给剩下的机器打分，选出最好的一台。调度器看的是各个 Pod 请求的资源，而不是实际用量。
 
 files:
   - name: site.yaml
@@ -86,7 +86,7 @@ stops:
     subject: [podToPlace]
     says:
       en: All nodes have room and score the same, so one is picked at random.
-      zh-CN: 三个节点都放得下，得分也相同，于是随机选一个。
+      zh-CN: 三个节点都放得下，得分也相同，于是调度器随机选一个。
     goal:
       objects: { kind: pod, name: site, where: { 'spec.containers[0].resources.requests.cpu': '3' } }
     lines: |
@@ -145,10 +145,10 @@ stops:
   - name: { en: 'Then, score', zh-CN: 第二步：打分 }
     text:
       en: Then the nodes that are left get points, and [the best score](#decision-score) wins. This is **scoring**.
-      zh-CN: 接着给剩下的节点**打分**，[得分](#decision-score)最高的胜出。
+      zh-CN: 接着给剩下的节点**打分**，[得分](#decision-score)最高的节点胜出。
     note:
       en: 'All three nodes pass the filters, so the scores decide. By default the scheduler favours the node with the most unreserved room, which spreads the load. The node with neither site nor medium has the highest total: about three quarters of both its CPU and its memory would stay free.'
-      zh-CN: 三个节点都通过了过滤，于是由分数决定。默认情况下，调度器偏好未预留资源最多的节点，以分散负载。既没有 site 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。
+      zh-CN: 三个节点都通过了过滤，于是由分数决定。默认情况下，调度器优先选择未预留资源最多的节点，以分散负载。既没有 site 也没有 medium 的节点总分最高：它的 CPU 和内存都还能剩下约四分之三。
     poll:
       question:
         en: small requests 1 CPU and fits everywhere. Which node gets it?
@@ -162,7 +162,7 @@ stops:
         - en: The scheduler can be set up to fill nodes, but by default it spreads the load.
           zh-CN: 调度器可以配置成尽量装满节点，但默认是分散负载。
         - en: Chance decides only between nodes that tie for the best score, and here one node has more room than the others.
-          zh-CN: 只有最高分并列时才随机选，而这里有一个节点比其他节点都空。
+          zh-CN: 只有最高分并列时才会随机选择，而这里有一个节点比其他节点都空。
     knobs:
       - { name: cpu, label: { en: CPUs that small requests, zh-CN: small 请求的 CPU 数 }, min: 1, max: 5, start: 1 }
       - name: strategy
@@ -205,10 +205,10 @@ stops:
       - seen: { node: null }
         says: { en: 'No node has $SEEN(cpu) CPUs, so there is nothing to score.', zh-CN: 没有节点拿得出 $SEEN(cpu) 个 CPU，也就无从打分。 }
       - seen: { cpu: { min: 3 } }
-        says: { en: 'Only $SEEN(node) has $SEEN(cpu) CPUs free, so no score is needed.', zh-CN: 只有 $SEEN(node) 还剩 $SEEN(cpu) 个 CPU，不必打分。 }
+        says: { en: 'Only $SEEN(node) has $SEEN(cpu) CPUs free, so no score is needed.', zh-CN: 只有 $SEEN(node) 还拿得出 $SEEN(cpu) 个 CPU，不必打分。 }
       - seen: { node: node-1 }
         says: { en: 'node-1 is the emptiest, and scores highest.', zh-CN: node-1 最空，得分最高。 }
-      - says: { en: '$SEEN(node) is the fullest node that has room, and scores highest.', zh-CN: 放得下的节点里 $SEEN(node) 最满，得分最高。 }
+      - says: { en: '$SEEN(node) is the fullest node that has room, and scores highest.', zh-CN: 在放得下的节点中，$SEEN(node) 最满，得分最高。 }
     turn:
       ask: { en: make node-2 win., zh-CN: 让 node-2 胜出。 }
       seen: { node: node-2 }
@@ -226,7 +226,7 @@ stops:
     poll:
       question:
         en: The nodes have 6 CPUs left in all. huge requests 4. What happens?
-        zh-CN: 三个节点总共还剩 6 个 CPU，huge 请求 4 个。它会怎样？
+        zh-CN: 三个节点总共还剩 6 个 CPU，huge 请求 4 个。huge 会怎样？
       options:
         - { en: It runs across several nodes, zh-CN: 跨几个节点运行 }
         - { en: It waits for room, zh-CN: 一直等着空位 }
@@ -266,7 +266,7 @@ stops:
       zh-CN: 只要集群的变化可能带来空位，调度器就会重试等待中的 Pod。我们加入[一个 8 CPU 的节点](nodes//node-4)。留意 [huge](#decision-pod)，也看看已经在运行的 Pod。
     note:
       en: A node with 8 CPUs joins. The scheduler tries again by itself, and huge starts on node-4. The other pods stay where they are, because the scheduler never moves a running pod.
-      zh-CN: 一个有 8 个 CPU 的节点加入。调度器自动重试，huge 在 node-4 上启动。其他 Pod 留在原处，因为调度器从不移动正在运行的 Pod。
+      zh-CN: 集群新增了一个 8 CPU 的节点。调度器自动重试，huge 在 node-4 上启动。其他 Pod 留在原处，因为调度器从不移动正在运行的 Pod。
     do:
       - fault: { type: nodeAdd, node: { name: node-4, cpu: '8', memory: 16Gi, pods: 110, zone: zone-a } }
     view: { name: scheduling, select: pods/default/huge }

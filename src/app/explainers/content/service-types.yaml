@@ -88,7 +88,7 @@ stops:
   - name: { en: ClusterIP, zh-CN: ClusterIP }
     text:
       en: Your site needs an address that visitors can rely on. Here [its Service](services/default/site) has the default type, ClusterIP. Who can reach it?
-      zh-CN: 你的网站需要一个可靠的访问地址。这里，[它的 Service](services/default/site) 用的是默认类型 ClusterIP。谁能访问到它？
+      zh-CN: 你的网站需要一个可靠的访问地址。这里，[它的 Service](services/default/site) 用的是默认类型 ClusterIP。谁能访问这个 Service？
     keywords: [ClusterIP, internal, 集群内部]
     label: { en: from outside, zh-CN: 从集群外访问 }
     do:
@@ -120,13 +120,13 @@ stops:
   - name: { en: NodePort, zh-CN: NodePort }
     text:
       en: NodePort also opens [one port on every node](#cluster-node-port). A visitor tries that of [node-1](nodes//node-1).
-      zh-CN: NodePort 还会[在每个节点上开放同一个端口](#cluster-node-port)。一位访客来试试 [node-1](nodes//node-1) 的这个端口。
+      zh-CN: NodePort 还会[在每个节点上开放同一个端口](#cluster-node-port)。我们让一位访客试试 [node-1](nodes//node-1) 的这个端口。
     aside:
       en: By default, node ports lie between 30000 and 32767.
       zh-CN: 节点端口的默认范围是 30000 到 32767。
     keywords: [NodePort, 30000-32767, 节点端口, provided port is not in the valid range]
     poll:
-      question: { en: 'We switch to NodePort. What will node-1 do with a visit?', zh-CN: 把类型改成 NodePort 之后，如果有人访问 node-1，它会怎么做？ }
+      question: { en: 'We switch to NodePort. What will node-1 do with a visit?', zh-CN: 把类型改成 NodePort 之后，如果有人访问 node-1，该节点会怎么做？ }
       options:
         - { en: It passes it on, zh-CN: 把请求转发出去 }
         - { en: It refuses it, zh-CN: 拒绝这个请求 }
@@ -147,13 +147,13 @@ stops:
     play: [service_nodePort, connect]
     says:
       en: Port 30080 works on every node, even one without your pods.
-      zh-CN: 每个节点的 30080 端口都能访问，哪怕上面没有你的 Pod。
+      zh-CN: 每个节点的 30080 端口都能访问，哪怕节点上没有你的 Pod。
     goal: *shown
 
   - name: { en: LoadBalancer, zh-CN: LoadBalancer }
     text:
       en: But nodes fail. We switch to **LoadBalancer**, which asks the cloud for a **load balancer** with [its own address](#cluster-balancer). Afterwards, try it without node-1.
-      zh-CN: 可是节点会出故障。我们把类型改成 **LoadBalancer**，向云平台申请一个**负载均衡器**，它会有[自己的地址](#cluster-balancer)。之后再给 node-1 断电试试。
+      zh-CN: 可是节点会出故障。我们把类型改成 **LoadBalancer**，向云平台申请一个**负载均衡器**。负载均衡器有[自己的地址](#cluster-balancer)。之后再给 node-1 断电试试。
     aside:
       en: Kubernetes has no load balancer of its own. Without a cloud, or an add-on such as MetalLB, the Service’s EXTERNAL-IP stays `<pending>`.
       zh-CN: Kubernetes 自己并不带负载均衡器。如果既没有云平台，也没有 MetalLB 之类的插件，Service 的 EXTERNAL-IP 会一直显示 `<pending>`。
@@ -212,7 +212,7 @@ stops:
     deeper: true
     text:
       en: Suppose that the application leaves the cluster, but its clients should keep the name `site`. **ExternalName** makes [the Service](services/default/site) a mere alias in DNS, a CNAME record. We call `site`, and reach [example.com](#cluster-external) directly. A real website may refuse this, because the request still names `site`.
-      zh-CN: 假如应用搬到了集群外，而客户端还想沿用 `site` 这个名字呢？**ExternalName** 让 [Service](services/default/site) 变成一个别名，也就是 DNS 里的 CNAME 记录。再访问 `site`，就直接连到了 [example.com](#cluster-external)。不过请求里的域名仍是 `site`，真实的服务器可能会拒绝。
+      zh-CN: 假如应用搬到了集群外，而客户端还想沿用 `site` 这个名字呢？**ExternalName** 让 [Service](services/default/site) 变成一个别名，也就是 DNS 里的 CNAME 记录。再访问 `site`，请求就直接发到了 [example.com](#cluster-external)。不过请求里的域名仍是 `site`，真实的服务器可能会拒绝。
     aside:
       en: 'Some tutorials say that ExternalName lets the outside reach a Service. It works the other way: it is a DNS alias by which pods reach something outside.'
       zh-CN: 有些教程说，ExternalName 能让集群外部访问 Service。其实方向正好相反：它是一个 DNS 别名，供 Pod 访问集群外的服务。

@@ -71,7 +71,7 @@ stops:
       zh-CN: Service 和它的 Pod
     text:
       en: 'Each of [your pods](pods/default/site-*) has its own address, and a replacement gets a new one. Visitors need [one that stays](services/default/site): a **Service**. The pods that its selector finds are its **endpoints**.'
-      zh-CN: '[每个 Pod](pods/default/site-*) 都有自己的地址，Pod 一换，地址就变了。访客需要[一个不变的地址](services/default/site)，这就是 **Service**。它用选择算符选中的 Pod 叫作**端点**。'
+      zh-CN: '[每个 Pod](pods/default/site-*) 都有自己的地址，Pod 一换，地址就变了。访客需要[一个不变的地址](services/default/site)，这就是 **Service**。Service 用选择算符选中的 Pod 叫作**端点**。'
     keywords: [selector]
     knobs:
       - name: selector
@@ -106,7 +106,7 @@ stops:
       - seen: { endpoints: site }
         says: { en: Visitors reach your three pods. client has another label., zh-CN: 请求转给了你的三个 Pod。client 的标签不同，没有被选中。 }
       - seen: { endpoints: client }
-        says: { en: 'Visitors are sent to client, which runs no site. Only the label counts.', zh-CN: 请求转给了 client，可它根本没有网站：Service 只看标签。 }
+        says: { en: 'Visitors are sent to client, which runs no site. Only the label counts.', zh-CN: 请求转给了 client，可它根本没有运行网站：Service 只看标签。 }
       - says: { en: 'With a typo in its selector, the Service is accepted, but has no endpoints.', zh-CN: 选择算符拼错了，Service 照样能创建，却一个端点也没有。 }
 
   - name:
@@ -140,7 +140,7 @@ stops:
       zh-CN: 从 [client](pods/default/client) 发一个请求。请求先到 Service 的 **port**，再转到某个 Pod 的 **targetPort**。你的网站监听 5678 端口。
     aside:
       en: Without a targetPort, both numbers are the same. A Service is not a program. Still on the client’s node, a rule picks one pod at random, and rewrites the packet’s destination to that pod’s IP address (DNAT). The reply is translated back, so the client never learns which pod answered.
-      zh-CN: 不写 targetPort 时，两个端口号相同。Service 并不是一个程序：数据包还没离开客户端所在的节点，一条规则就随机选中一个 Pod，把目的地址改成它的 IP（DNAT）。响应的地址会被改回去，所以客户端看不出是哪个 Pod 在响应。
+      zh-CN: 不写 targetPort 时，两个端口号相同。Service 并不是一个程序：数据包还没离开客户端所在的节点，一条规则就随机选中一个 Pod，把目的地址改成该 Pod 的 IP（DNAT）。响应的地址会被改回去，所以客户端看不出是哪个 Pod 在响应。
     keywords: [port, targetPort, Connection refused, 端口]
     knobs:
       - { name: called, label: { en: client calls, zh-CN: client 访问 }, options: [80, 8080], start: 8080 }
@@ -190,11 +190,11 @@ stops:
       zh-CN: 访客又来了。删掉你的一个 Pod，留意 [Service](services/default/site) 的变化。
     aside:
       en: The list of endpoints is stored in an **EndpointSlice**. On each node, a program called **kube-proxy** watches it, and updates the node’s forwarding rules. The EndpointSlice’s predecessor, the Endpoints object, was deprecated in Kubernetes 1.33.
-      zh-CN: 端点列表保存在 **EndpointSlice** 里。每个节点上都有一个叫 **kube-proxy** 的程序监视着它，并随时更新本节点的转发规则。更早的 Endpoints 对象从 Kubernetes 1.33 起已被弃用。
+      zh-CN: 端点列表保存在 **EndpointSlice** 里。每个节点上都有一个叫 **kube-proxy** 的程序监视着这份列表，并随时更新本节点的转发规则。更早的 Endpoints 对象从 Kubernetes 1.33 起已被弃用。
     keywords: [EndpointSlice, Endpoints, pod IP changes]
     note:
       en: The Deployment has replaced the pod. The new one has another address but the same label, so it takes the old one’s place among the Service’s endpoints. The name and the cluster IP are unchanged, which is why a Service exists.
-      zh-CN: Deployment 补上了一个 Pod。它的地址不同，标签却一样，所以在 Service 的端点里顶替了旧 Pod。名字和集群 IP 都没有变，这正是 Service 存在的意义。
+      zh-CN: Deployment 补上了一个 Pod。新 Pod 的地址不同，标签却一样，所以在 Service 的端点里顶替了旧 Pod。名字和集群 IP 都没有变，这正是 Service 存在的意义。
     poll:
       question:
         en: A pod is replaced, and its IP changes. What else does?
@@ -209,9 +209,9 @@ stops:
       right: 0
       whyNot:
         - en: The cluster IP belongs to the Service and not to a pod, so it stays the same when pods are replaced.
-          zh-CN: 集群 IP 属于 Service，不属于任何 Pod，所以 Pod 换了它也不变。
+          zh-CN: 集群 IP 属于 Service，不属于任何 Pod，所以不会随 Pod 的更换而改变。
         - en: DNS holds only the Service’s cluster IP, and that has not changed.
-          zh-CN: DNS 里记的只是 Service 的集群 IP，而它并没有变。
+          zh-CN: DNS 里记的只是 Service 的集群 IP，而这个地址并没有变。
     do:
       - visitors: { service: site, rate: 3 }
       - run: kubectl delete pod $POD(site)
@@ -233,7 +233,7 @@ stops:
       zh-CN: 停止 kube-proxy
     note:
       en: On each node, kube-proxy turns the endpoints into forwarding rules. We stop it on node-1, the node of our client.
-      zh-CN: 每个节点上，kube-proxy 负责把端点写成转发规则。我们停掉 node-1 上的 kube-proxy，client 就在这个节点上。
+      zh-CN: 每个节点上的 kube-proxy 负责把端点写成转发规则。我们停掉 node-1 上的 kube-proxy，client 就在这个节点上。
     deeper: true
     do:
       - visitors: { service: site, rate: 0 }
@@ -252,7 +252,7 @@ stops:
       zh-CN: 再发一个请求
     note:
       en: The request is answered. Despite its name, kube-proxy carries no traffic. It only writes rules, and the kernel goes on applying them. Only the removed userspace mode sent traffic through it.
-      zh-CN: 请求得到了响应。kube-proxy 虽然名字里有“代理”，却不经手流量。它只负责写规则，而内核仍在执行这些规则。只有 userspace 模式才让流量经过它，这种模式已被移除。
+      zh-CN: 请求得到了响应。kube-proxy 虽然名字里有“代理”，却不经手流量。它只负责写规则，而内核仍在执行这些规则。只有 userspace 模式下，流量才经过 kube-proxy，这种模式已被移除。
     deeper: true
     poll:
       question:
@@ -270,7 +270,7 @@ stops:
         - en: Requests never pass through kube-proxy. The rules that it wrote stay on the node and still work.
           zh-CN: 请求根本不经过 kube-proxy。它写好的规则还留在节点上，照样生效。
         - en: kube-proxy forwards no requests on any node. It only writes rules, and the client’s node still has its own.
-          zh-CN: 哪个节点的 kube-proxy 都不转发请求。它只负责写规则，而 client 所在节点的规则还在。
+          zh-CN: 任何节点的 kube-proxy 都不转发请求，只负责写规则，而 client 所在节点的规则还在。
     do:
       - run: kubectl exec client -- wget -qO- site:8080
     view: { name: network, section: path }
@@ -321,7 +321,7 @@ quiz:
   stop: 1
   ask:
     en: A Service selects `app=site`. You start a test pod by hand with that label, and it becomes ready. Does it get requests?
-    zh-CN: 某个 Service 选择 `app=site`。你手动启动了一个带此标签的测试 Pod，它已就绪。它会收到请求吗？
+    zh-CN: 某个 Service 选择 `app=site`。你手动启动了一个带此标签的测试 Pod。这个 Pod 就绪后会收到请求吗？
   options:
     - text: { en: 'No, it is not part of the Deployment', zh-CN: 不会，它不属于 Deployment }
       because: { en: A Service knows nothing about Deployments., zh-CN: Service 并不关心 Deployment。 }

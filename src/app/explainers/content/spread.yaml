@@ -6,7 +6,7 @@ wordings:
   zh-CN: [拓扑分布约束是什么, maxSkew 是什么意思, 如何把副本打散到多个可用区, Pod 为什么分布不均匀]
 answer:
   en: Spreading is only a preference, unless you make it a rule. That rule, a topology spread constraint, is checked only when a pod is placed. A rollout or a scale-down can undo it, and nothing moves the pods back.
-  zh-CN: 不写成规则，分散就只是一种偏好。这种规则叫拓扑分布约束，只在调度 Pod 的那一刻检查。滚动更新和缩容都可能破坏分布，事后也没有谁会挪动 Pod。
+  zh-CN: 如果不写成规则，Kubernetes 只会尽量分散，不作保证。这种规则叫拓扑分布约束，只在调度 Pod 的那一刻检查。滚动更新和缩容都可能破坏分布，事后也没有组件会挪动 Pod。
 
 cluster:
   nodes:
@@ -57,7 +57,7 @@ stops:
   - name: { en: A fourth copy must keep the zones even, zh-CN: 第四个副本不能破坏均衡 }
     text:
       en: 'A power cut can take out a whole building of machines, a **zone**. So your site should run in both of ours. A **topology spread constraint** makes that a rule: no zone may get ahead of another by more than `maxSkew` pods. Add [a fourth copy](#decision-pod). It tries [every node](nodes//*), and the emptiest of those that the rule allows gets it.'
-      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该分布在两个可用区。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。它会试遍[各个节点](nodes//*)，在约束允许的节点中选最空的。
+      zh-CN: 一次停电就能让整栋楼的机器停摆，这样的一组机器叫**可用区**。所以你的网站应该分布在两个可用区。**拓扑分布约束**把这变成硬性规则：一个可用区比另一个多出的 Pod，不得超过 `maxSkew` 个。现在加上[第四个副本](#decision-pod)。调度器会逐一检查[各个节点](nodes//*)，在约束允许的节点中选出最空的一个。
     keywords: [topologySpreadConstraints, topologyKey, didn't match pod topology spread constraints]
     do:
       - { apply: site.yaml, replace: [{ from: 'replicas: 3', to: 'replicas: 4' }] }
@@ -70,7 +70,7 @@ stops:
     subject: [podToPlace]
     says:
       en: zone-b is already one ahead, so the copy goes to zone-a. Each has two.
-      zh-CN: zone-b 已经多出一个，所以副本去了 zone-a，两边各两个。
+      zh-CN: zone-b 已经多出一个 Pod，所以副本去了 zone-a，两边各两个。
     goal: &even
       - &four
         objects: { kind: pods, count: 4 }
@@ -79,7 +79,7 @@ stops:
   - name: { en: A rollout, zh-CN: 滚动更新 }
     text:
       en: Now your site gets a new image, and a **rollout** replaces a few pods at a time. Old and new pods have the same label, so [the rule](#board-rule) counts them together. Where it allows both zones, the much larger node-3 scores best. We stop as the last new pod is placed. An old pod still [counts](#board-count) for zone-a.
-      zh-CN: 现在网站换用新镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。两个可用区都允许时，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 调度完成时：zone-a 还有一个旧 Pod 被[计入](#board-count)。
+      zh-CN: 现在网站换用新镜像，**滚动更新**每次换掉几个 Pod。新旧 Pod 的标签相同，[约束](#board-rule)就把它们算在一起。如果两个可用区都符合约束，配置高得多的 node-3 得分最高。播放停在最后一个新 Pod 调度完成时：zone-a 还有一个旧 Pod 被[计入](#board-count)。
     do:
       - { apply: site.yaml, replace: [{ from: 'http-echo:1.0', to: 'http-echo:1.0.0' }] }
     view: { name: scheduling, section: board, lastStep: 8 }
@@ -93,7 +93,7 @@ stops:
   - name: { en: The old pods leave, zh-CN: 旧 Pod 退场 }
     text:
       en: Then that old pod is removed, and nobody checks the rule at a removal. Watch [the two counts](#board-count). Below the nodes, [each line](#board-lines) is one pod from its placement to its removal, so you can see which ones overlapped.
-      zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有谁会检查约束。留意[两边的数量](#board-count)。节点下方的[每条线](#board-lines)是一个 Pod 从调度到删除的过程，可以看出哪些新旧 Pod 曾经并存。
+      zh-CN: 接着那个旧 Pod 被删掉了，而删除时没有组件会检查约束。留意[两边的数量](#board-count)。节点下方的[每条线](#board-lines)表示一个 Pod 从调度到删除的过程，可以看出哪些新旧 Pod 曾经并存。
     view: &board { name: scheduling, section: board }
     subject: [podCount]
     says:
@@ -106,7 +106,7 @@ stops:
   - name: { en: Count only the new pods, zh-CN: 只数新 Pod }
     text:
       en: The cure is to count each version separately. A Deployment marks the pods of each version with the label `pod-template-hash`, and `matchLabelKeys` makes [the rule](#board-rule) count only the pods of the same version. Adding it starts another rollout. Compare that with simply waiting.
-      zh-CN: 解决办法是每个版本分开数。Deployment 会用 `pod-template-hash` 标签区分各版本的 Pod；写上 `matchLabelKeys`，[约束](#board-rule)就只统计同一版本的 Pod。加上它会再触发一次滚动更新。也可以试试什么都不做，只是等着。
+      zh-CN: 解决办法是按版本分别计数。Deployment 会用 `pod-template-hash` 标签区分各版本的 Pod；写上 `matchLabelKeys`，[约束](#board-rule)就只统计同一版本的 Pod。加上这个字段会再触发一次滚动更新。也可以试试什么都不做，只是等着。
     keywords: [matchLabelKeys]
     label: { en: Add matchLabelKeys, zh-CN: 加上 matchLabelKeys }
     do:
@@ -133,10 +133,10 @@ stops:
   - name: { en: A scale-down, zh-CN: 缩容 }
     text:
       en: At night your site needs only two copies, so two of the four must go. Watch [the count of each zone](#board-count).
-      zh-CN: 到了夜里，网站只需要两个副本，四个里要删掉两个。留意[各可用区的数量](#board-count)。
+      zh-CN: 到了夜里，网站只需要两个副本，四个副本要删掉两个。留意[各可用区的数量](#board-count)。
     aside:
       en: The ReplicaSet controller chooses. Among healthy pods, it picks those on the most crowded node, without recounting. A `kubectl rollout restart` would spread them again.
-      zh-CN: 删哪些由 ReplicaSet 控制器决定。Pod 都健康时，先删挤在同一节点上的，中途也不重新计数。执行 `kubectl rollout restart`，可以让它们按约束重新调度。
+      zh-CN: 删除哪些 Pod 由 ReplicaSet 控制器决定。Pod 都健康时，控制器先删挤在同一节点上的 Pod，中途也不重新计数。执行 `kubectl rollout restart`，可以让 Pod 按约束重新调度。
     keywords: [scale down, 缩容]
     poll:
       question: { en: We scale down to two copies. Is each zone sure to keep one?, zh-CN: 缩容到两个副本，两个可用区一定各留一个吗？ }
@@ -147,9 +147,9 @@ stops:
       right: 1
       whyNot:
         - en: The scheduler uses the rule only to place new pods, and takes no part in a scale-down.
-          zh-CN: 调度器只在安排新 Pod 时才用这条约束，缩容时它完全不参与。
+          zh-CN: 调度器只在安排新 Pod 时才用这条约束，完全不参与缩容。
         - en: Nothing moves a running pod, however uneven the zones are.
-          zh-CN: 分布再不均匀，也没有谁会挪动运行中的 Pod。
+          zh-CN: 分布再不均匀，也没有组件会挪动运行中的 Pod。
     do:
       - run: kubectl scale deployment site --replicas=2
     view: *board

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [StatefulSet 有哪些更新策略, partition 分区更新是什么, StatefulSet 的 Pod 按什么顺序启动和删除, 有状态应用如何灰度发布, StatefulSet 缩容后 PVC 还在吗]
 answer:
   en: Its members are replaced one at a time, from the last to the first, and each keeps its name and its disk. With the default RollingUpdate strategy, a StatefulSet starts at the highest ordinal, waits for each pod to be ready, and keeps every PersistentVolumeClaim. With a `partition`, only ordinals at or above it are updated, so a canary can test the new version first.
-  zh-CN: 从最后一个成员到第一个，逐个替换，每个成员的名字和磁盘都保持不变。StatefulSet 默认采用滚动更新：从最大的序号开始，前一个 Pod 就绪才换下一个，PVC 全部保留。设置 `partition` 后，只有序号不小于它的 Pod 才更新，可用于金丝雀发布。
+  zh-CN: 从最后一个成员开始，倒序逐个替换，每个成员的名字和磁盘都保持不变。StatefulSet 默认采用滚动更新：从最大的序号开始，前一个 Pod 就绪才换下一个，PVC 全部保留。设置 `partition` 后，只有序号不小于该值的 Pod 才更新，可用于金丝雀发布。
 
 cluster:
   nodes: 3
@@ -51,7 +51,7 @@ stops:
   - name: { en: Numbered pods, zh-CN: 带编号的 Pod }
     text:
       en: Your database has three members, and each holds its own data, so they cannot be swapped. Watch [a StatefulSet](statefulsets.apps/default/db) start them. Each [pod](newPods) gets a number, its **ordinal**, and starts only when the one before it is ready. Each also gets [a claim](persistentvolumeclaims/default/data-db-*) (**PVC**) for its own disk, and a DNS name through [a headless Service](services/default/db).
-      zh-CN: 你的数据库有三个成员，各存各的数据，不能互换。看 [StatefulSet](statefulsets.apps/default/db) 怎样启动它们。每个 [Pod](newPods) 都有编号，叫作**序号**，前一个就绪后才轮到下一个启动。它们还各用一个 **PVC** 申请[自己的磁盘](persistentvolumeclaims/default/data-db-*)，并通过[无头 Service](services/default/db) 得到固定的域名。
+      zh-CN: 你的数据库有三个成员，各存各的数据，不能互换。看 [StatefulSet](statefulsets.apps/default/db) 怎样启动它们。每个 [Pod](newPods) 都有编号，叫作**序号**，前一个就绪后才轮到下一个启动。这些 Pod 还各用一个 **PVC** 申请[自己的磁盘](persistentvolumeclaims/default/data-db-*)，并通过[无头 Service](services/default/db) 得到固定的域名。
     keywords: [volumeClaimTemplates, sts, 有序部署]
     do:
       - apply: db.yaml
@@ -89,7 +89,7 @@ stops:
         rollingUpdate: {partition: $KNOB(partition)}
     says:
       en: Only `db-2` runs 7.4. If it misbehaves, the other two still run 7.2.
-      zh-CN: 只有 `db-2` 换成了 7.4，即使它出问题，另外两个仍运行 7.2。
+      zh-CN: 只有 `db-2` 换成了 7.4，即使它出问题，另外两个 Pod 仍运行 7.2。
     goal: &canary
       output: { of: *versions, equals: redis:7.2 redis:7.2 redis:7.4 }
     measures:
@@ -98,7 +98,7 @@ stops:
       - seen: { updated: 0 }
         says: { en: 'No ordinal reaches $KNOB(partition), so the update is stored but no pod changes.', zh-CN: 没有哪个序号达到 $KNOB(partition)，更新只是暂存起来，Pod 都不变。 }
       - seen: { updated: 3 }
-        says: { en: 'No pod is held back, so all three run 7.4.', zh-CN: 没有 Pod 被拦下，三个都换成了 7.4。 }
+        says: { en: 'No pod is held back, so all three run 7.4.', zh-CN: 没有 Pod 被拦下，三个 Pod 都换成了 7.4。 }
       - says: { en: '$SEEN(updated|pod runs|pods run) 7.4, from db-$KNOB(partition) up. Lower ordinals keep 7.2.', zh-CN: 从 db-$KNOB(partition) 起的 $SEEN(updated) 个 Pod 换成了 7.4，其余仍是 7.2。 }
     turn:
       ask: { en: update exactly two pods., zh-CN: 恰好更新两个 Pod。 }
@@ -110,7 +110,7 @@ stops:
   - name: { en: A pod is lost, zh-CN: 途中丢了一个 Pod }
     text:
       en: An accident should not spread a version that is still on trial. With the partition at 2, we delete [db-0](pods/default/db-0). It comes back with 7.2, although the StatefulSet now asks for 7.4. The StatefulSet remembers its previous **revision**, or version of the pod’s description, and uses that for the lower ordinals.
-      zh-CN: 还在试用的版本，不该因为一次意外就扩散开。分区值为 2 时，我们删掉 [db-0](pods/default/db-0)。StatefulSet 里写的已是 7.4，它重建后却仍是 7.2：StatefulSet 保存着上一个**修订版本**，即旧的 Pod 模板，序号小于分区值的 Pod 都照它重建。
+      zh-CN: 还在试用的版本，不该因为一次意外就扩散开。分区值为 2 时，我们删掉 [db-0](pods/default/db-0)。StatefulSet 里写的已是 7.4，db-0 重建后却仍是 7.2：StatefulSet 保存着上一个**修订版本**，即旧的 Pod 模板，序号小于分区值的 Pod 都按这个模板重建。
     poll:
       question: { en: We delete db-0 during the canary. What happens?, zh-CN: 金丝雀发布期间删掉 db-0，会怎样？ }
       options:
@@ -156,7 +156,7 @@ stops:
   - name: { en: Finish the update, zh-CN: 完成更新 }
     text:
       en: Then [db-0](pods/default/db-0) follows, and all three run 7.4. Unlike a Deployment, a StatefulSet never adds a spare pod. The old one must go first, because the new one takes over its name and [its disk](persistentvolumeclaims/default/data-db-0).
-      zh-CN: 随后轮到 [db-0](pods/default/db-0)，三个都换成了 7.4。与 Deployment 不同，StatefulSet 从不临时多建 Pod：新 Pod 要接手同一个名字和[同一块磁盘](persistentvolumeclaims/default/data-db-0)，所以必须先删旧的。
+      zh-CN: 随后轮到 [db-0](pods/default/db-0)，三个 Pod 都换成了 7.4。与 Deployment 不同，StatefulSet 从不临时多建 Pod：新 Pod 要接手同一个名字和[同一块磁盘](persistentvolumeclaims/default/data-db-0)，所以必须先删除旧 Pod。
     play: [launch, roundReplace, roundLast]
     view: { name: cluster, layers: [versions], without: [lanes] }
     subject: [newPods]
@@ -170,7 +170,7 @@ stops:
   - name: { en: The disks stay, zh-CN: 磁盘会留下 }
     text:
       en: Scaling down follows the same order. We save a file on each disk, and ask for one replica. `db-2` goes before `db-1` does, and [db-0](pods/default/db-0) remains. [All three claims](persistentvolumeclaims/default/data-db-*) stay, and a pod that returns will find its data again. By default they even outlive the StatefulSet, so you have to delete them yourself.
-      zh-CN: 缩容也是这个顺序。我们在每块磁盘上存一个文件，再缩到一个副本，于是先删 `db-2`，再删 `db-1`，留下 [db-0](pods/default/db-0)。[三个 PVC](persistentvolumeclaims/default/data-db-*) 却都还在，以后 Pod 重建，还能找到自己的数据。默认情况下，即使删除 StatefulSet 它们也会保留，需要手动清理。
+      zh-CN: 缩容也是这个顺序。我们在每块磁盘上存一个文件，再缩到一个副本，于是先删 `db-2`，再删 `db-1`，留下 [db-0](pods/default/db-0)。[三个 PVC](persistentvolumeclaims/default/data-db-*) 却都还在，以后 Pod 重建，还能找到自己的数据。默认情况下，即使删除 StatefulSet，PVC 也会保留，需要手动清理。
     do:
       - run: kubectl exec db-0 -- sh -c 'echo Ann > /data/customers'
       - run: kubectl exec db-1 -- sh -c 'echo Bo > /data/customers'
@@ -200,11 +200,11 @@ quiz:
     zh-CN: '某 StatefulSet 有 `mq-0` 到 `mq-4` 五个 Pod，设置了 `partition: 2`。你发布的镜像始终无法就绪，哪些 Pod 会不可用？'
   options:
     - text: { en: 'mq-2, mq-3 and mq-4', zh-CN: mq-2、mq-3 和 mq-4 }
-      because: { en: 'All three are due, but each waits for the one before to be ready.', zh-CN: 这三个都该更新，但前一个就绪才轮到下一个。 }
+      because: { en: 'All three are due, but each waits for the one before to be ready.', zh-CN: 这三个 Pod 都该更新，但前一个就绪才轮到下一个。 }
     - text: { en: Only mq-4, zh-CN: 只有 mq-4 }
       right: true
       because: { en: 'The update starts at the highest ordinal, and waits there.', zh-CN: 更新从最大的序号开始，然后就卡在那里。 }
     - text: { en: None of them, zh-CN: 全都可用 }
-      because: { en: The old pod is deleted before its replacement is created., zh-CN: 旧 Pod 先被删除，然后才创建新的。 }
+      because: { en: The old pod is deleted before its replacement is created., zh-CN: 旧 Pod 先被删除，然后才会创建新 Pod。 }
 lesson: statefulset-partitions
 docs: /docs/concepts/workloads/controllers/statefulset/

@@ -9,7 +9,7 @@ wordings:
   zh-CN: [如何保证应用的高可用, 应用上生产前要检查什么, 如何通过故障演练找出单点故障, 节点宕机后数据库为什么起不来]
 answer:
   en: Only if you have prepared it. Kubernetes replaces lost pods, but takes minutes, so the others need room for all the visitors.
-  zh-CN: 事先做好准备才行。Kubernetes 会补上丢失的 Pod，但要花好几分钟，所以剩下的 Pod 得有余力接待所有访客。
+  zh-CN: 事先做好准备才行。Kubernetes 会补上丢失的 Pod，但这要花好几分钟，所以剩下的 Pod 得有余力接待所有访客。
 
 cluster:
   nodes: [{ name: node-1, zone: zone-a }, { name: node-2, zone: zone-a }]
@@ -114,7 +114,7 @@ stops:
   - name: { en: A node is lost, zh-CN: 一个节点断电 }
     text:
       en: Pull the plug of [node-2](nodes//node-2). Kubernetes needs almost a minute to notice, and waits five more before it replaces the pod.
-      zh-CN: 拔掉 [node-2](nodes//node-2) 的电源。Kubernetes 要将近一分钟才能发现，还要再等五分钟才替换上面的 Pod。
+      zh-CN: 拔掉 [node-2](nodes//node-2) 的电源。Kubernetes 要将近一分钟才能发现故障，还要再等五分钟才替换上面的 Pod。
     aside:
       en: In your own cluster, **Will it survive?** in the Apps view simulates this failure and others for you.
       zh-CN: 在你自己的集群里，对象视图中的**扛得住吗？**可以替你模拟这种故障和其他故障。
@@ -134,7 +134,7 @@ stops:
         - en: All of them go to the pod that is left, but it can serve only 100 a second.
           zh-CN: 请求全都发给了剩下的那个 Pod，可它每秒只能处理 100 次。
         - en: That holds only until Kubernetes notices. Then no more visits go to the dead pod.
-          zh-CN: Kubernetes 发现故障之前才是这样。之后就不会再有请求发给停掉的 Pod 了。
+          zh-CN: 只有在 Kubernetes 发现故障之前才是这样。之后就不会再有请求发给停掉的 Pod 了。
     do:
       - &powerOff { fault: { type: nodeStop, node: node-2 } }
     until: wait_toleration
@@ -157,7 +157,7 @@ stops:
       zh-CN: 真实的网站还应该用 PodDisruptionBudget 限制维护时能同时停掉几个 Pod。
     note:
       en: We power the node on again, and ask for four replicas. The scheduler spreads them, two on each node. On a good day, each pod is busy for little more than a third of its time. That idle room is the price of surviving a bad one.
-      zh-CN: 给节点重新通电，再把副本数改成四个。调度器把它们分散开，每个节点两个。平时每个 Pod 只用到三分之一多一点的能力，这些余量就是扛住故障的代价。
+      zh-CN: 给节点重新通电，再把副本数改成四个。调度器把它们分散开，每个节点两个。平时每个 Pod 只用到三分之一多一点的处理能力，留出的余量就是扛住故障的代价。
     do:
       - &powerOn { fault: { type: nodeStart, node: node-2 } }
       - { apply: site.yaml, replace: [{ from: 'replicas: 2', to: 'replicas: 4' }] }
@@ -178,7 +178,7 @@ stops:
       zh-CN: 再拔一次电源，留意[访客](#visitor-window)。
     note:
       en: No number of replicas prevents the first failures, because the dead pods stay on the Service’s list until the node is noticed. After that, the two pods on node-1 can serve 200 visits a second, and nobody is turned away.
-      zh-CN: 副本再多，也避免不了最初的失败，因为节点故障被发现之前，停掉的 Pod 一直留在 Service 的名单上。此后，node-1 上的两个 Pod 每秒能处理 200 次访问，不会再有访客被拒之门外。
+      zh-CN: 副本再多，故障之初也难免有访问失败，因为节点故障被发现之前，停掉的 Pod 一直留在 Service 的端点列表里。此后，node-1 上的两个 Pod 每秒能处理 200 次访问，不会再有访客被拒之门外。
     do:
       - *powerOff
     until: wait_toleration
@@ -195,14 +195,14 @@ stops:
     deeper: true
     text:
       en: Spare pods do not help a part with a disk. We start [uploads](deployments.apps/default/uploads) on node-2, and pull the plug. [Its claim](persistentvolumeclaims/default/data) is **ReadWriteOnce**, so the disk serves one node at a time. Kubernetes cannot tell a dead node from one that is cut off and still writing.
-      zh-CN: 要用磁盘的模块，多几个 Pod 也没用。我们在 node-2 上启动 [uploads](deployments.apps/default/uploads)，再拔掉电源。[它的 PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
+      zh-CN: 对于要用磁盘的模块，多加几个 Pod 也没用。我们在 node-2 上启动 [uploads](deployments.apps/default/uploads)，再拔掉电源。[所用 PVC](persistentvolumeclaims/default/data) 的访问模式是 **ReadWriteOnce**，磁盘同一时间只能给一个节点用。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘。
     aside:
       en: The new pod’s events call this a Multi-Attach error.
       zh-CN: 在新 Pod 的事件里，这叫 Multi-Attach error。
     keywords: [Multi-Attach error for volume, FailedAttachVolume]
     note:
       en: We power off node-2, where the pod with the uploads runs. Kubernetes cannot tell a dead node from one that is cut off and still writes, so it leaves a ReadWriteOnce disk where it is. An administrator has to confirm that the node is off.
-      zh-CN: 保存上传文件的 Pod 在 node-2 上，现在给它断电。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘，所以不会挪动 ReadWriteOnce 的磁盘，要由管理员确认节点确实已经断电。
+      zh-CN: 保存上传文件的 Pod 在 node-2 上，现在给该节点断电。Kubernetes 分不清节点是真的宕机，还是只是失联、仍在写盘，所以不会挪动 ReadWriteOnce 的磁盘，要由管理员确认节点确实已经断电。
     do:
       - visitors: { service: site, rate: 2 }
       - *powerOn
@@ -225,7 +225,7 @@ stops:
     deeper: true
     text:
       en: Somebody has to step in. Power the node on again or, if it cannot be repaired, make sure that it is off and mark it as **out of service**. Either frees the disk, and the new pod starts with [the same claim](persistentvolumeclaims/default/data) and its data. To survive without a person, use a replicated database that fails over by itself.
-      zh-CN: 这时需要人工介入：节点能修好就重新通电；修不好，就确认它已断电，再标记为**停止服务**（out-of-service）。两种办法都能释放磁盘，让新 Pod 挂上[原来的 PVC](persistentvolumeclaims/default/data) 启动，数据都还在。想在无人干预时也扛得住，可以用多副本、能自动故障切换的数据库。
+      zh-CN: 这时需要人工介入：节点能修好就重新通电；修不好，就确认它已断电，再标记为**停止服务**（out-of-service）。两种办法都能释放磁盘，让新 Pod 挂上[原来的 PVC](persistentvolumeclaims/default/data) 启动，数据都还在。想在无人干预时也扛得住，可以使用支持自动故障切换的多副本数据库。
     keywords: [out-of-service, non-graceful node shutdown]
     label: { en: If it returns, zh-CN: 如果能恢复 }
     note:

@@ -14,7 +14,7 @@ wordings:
     - master 节点为什么不运行 Pod
 answer:
   en: A taint is a “keep out” sign on a machine. NoSchedule keeps new pods away, and NoExecute evicts running ones too. A toleration permits a pod there, but does not attract it.
-  zh-CN: 污点是挂在机器上的“闲人免进”。NoSchedule 挡住新 Pod，NoExecute 连正在运行的也要驱逐。容忍度只是允许 Pod 进入，并不会把它吸引过去。
+  zh-CN: 污点是挂在机器上的“闲人免进”。NoSchedule 挡住新 Pod，NoExecute 连正在运行的 Pod 也要驱逐。容忍度只是允许 Pod 进入，并不会把 Pod 吸引过去。
 cluster:
   nodes:
     - { name: node-1, cpu: 8, zone: zone-a }
@@ -120,7 +120,7 @@ stops:
   - name: { en: 'We taint node-2, and add a copy', zh-CN: 给 node-2 打上污点，再加一个副本 }
     text:
       en: Your site has a copy on each node. But [node-2](nodes//node-2) now belongs to the data team, who put a “keep out” sign on it, a **taint**. Its **effect** says how strict it is. Watch where [a third copy](#decision-pod) goes.
-      zh-CN: 你的网站在两个节点上各有一个副本。可是 [node-2](nodes//node-2) 现在归数据团队专用，他们给它挂上了“闲人免进”的牌子，这就是**污点**。污点的**效果**决定它有多严格。看看[第三个副本](#decision-pod)会去哪里。
+      zh-CN: 你的网站在两个节点上各有一个副本。可是 [node-2](nodes//node-2) 现在归数据团队专用，他们给节点挂上了“闲人免进”的牌子，这就是**污点**。污点的**效果**决定它有多严格。看看[第三个副本](#decision-pod)会去哪里。
     aside:
       en: A taint has a key, a value and an effect, as in `team=data:NoSchedule`. Control-plane nodes are kept free in the same way.
       zh-CN: 污点由键、值和效果组成，如 `team=data:NoSchedule`。控制平面节点也是这样挡住普通 Pod 的。
@@ -134,7 +134,7 @@ stops:
     subject: [nodes//node-2]
     says:
       en: The taint keeps the new copy off node-2. The one already there stays.
-      zh-CN: 污点把新副本挡在 node-2 之外，已经在上面的那个不受影响。
+      zh-CN: 污点把新副本挡在 node-2 之外，该节点上原有的副本不受影响。
     goal: &oneStays
       - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-1 }, count: 2 }
       - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-2 }, count: 1 }
@@ -176,14 +176,14 @@ stops:
     subject: [nodes//node-1]
     says:
       en: A toleration permits, but does not attract. The emptier node-1 wins.
-      zh-CN: 容忍不等于优先去。更空的 node-1 胜出。
+      zh-CN: 容忍不等于优先选择。更空的 node-1 胜出。
     goal:
       objects: { kind: pods, selector: app=report, where: { spec.nodeName: node-1 }, count: 1 }
 
   - name: { en: A dedicated node, zh-CN: 专用节点 }
     text:
       en: To dedicate a node, you therefore need two things. The taint keeps other pods out, and a **node selector** brings yours in by demanding a label. [node-2](nodes//node-2) also has the label `team=data`. [The pod train](#decision-pod) tolerates the taint and selects that label.
-      zh-CN: 所以专用节点要两头配合：用污点挡住别人，再用 **nodeSelector** 要求某个标签，把自己的 Pod 引进来。[node-2](nodes//node-2) 上还有一个 `team=data` 标签，[train](#decision-pod) 既容忍污点，又指定了这个标签。
+      zh-CN: 所以专用节点要两头配合：用污点挡住别人的 Pod，再用 **nodeSelector** 指定节点标签，把自己的 Pod 引进来。[node-2](nodes//node-2) 上还有一个 `team=data` 标签，[train](#decision-pod) 既容忍污点，又指定了这个标签。
     do:
       - apply: train.yaml
     view: { name: scheduling, select: pods/default/train }
@@ -204,7 +204,7 @@ stops:
       zh-CN: '[你的网站](pods/default/site-*)有一个副本在打污点前就到了 node-2，一直没走。现在数据团队改用最严格的效果 **NoExecute**。留意那个副本，还有你的访客。'
     aside:
       en: '`train` stays, because a toleration that names no effect covers all three. A failed node gets a NoExecute taint too, which by default pods tolerate for five minutes.'
-      zh-CN: '`train` 留了下来，因为不写效果的容忍度对三种效果都适用。节点故障时，Kubernetes 也会打上 NoExecute 污点，Pod 默认容忍它五分钟。'
+      zh-CN: '`train` 留了下来，因为不写效果的容忍度对三种效果都适用。节点故障时，Kubernetes 也会打上 NoExecute 污点，Pod 默认可以容忍五分钟。'
     keywords: [NoExecute]
     do:
       - run: kubectl taint node node-2 team=data:NoExecute team:NoSchedule-
@@ -221,7 +221,7 @@ stops:
   - name: { en: Start again and claim node-2, zh-CN: 从头再来，独占 node-2 }
     text:
       en: The data team has left, and taken its pods and its taints. A stranger’s pod, `old`, has moved onto [node-2](nodes//node-2). Now you taint that node, and create [a pod of your own](pods/default/yours).
-      zh-CN: 数据团队撤走了，他们的 Pod 和污点也都没了。别人的 Pod `old` 住进了 [node-2](nodes//node-2)。现在轮到你给这个节点打污点，再创建[你自己的 Pod](pods/default/yours)。
+      zh-CN: 数据团队撤走了，他们的 Pod 和污点也都没了。别人的 Pod `old` 调度到了 [node-2](nodes//node-2)。现在轮到你给这个节点打污点，再创建[你自己的 Pod](pods/default/yours)。
     knobs:
       - { name: effect, label: { en: The taint’s effect, zh-CN: 污点的效果 }, options: [ PreferNoSchedule, NoSchedule, NoExecute ], start: NoSchedule }
       - name: tolerates
@@ -248,7 +248,7 @@ stops:
     subject: [pods/default/yours]
     says:
       en: The selector allows only node-2, where the taint keeps your pod out. old stays.
-      zh-CN: nodeSelector 只允许 node-2，污点却不让你的 Pod 进去；old 仍在原处。
+      zh-CN: nodeSelector 只允许选择 node-2，污点却不让你的 Pod 进去；old 仍在原处。
     goal:
       - objects: { kind: pod, name: yours, where: { status.phase: Pending } }
       - objects: { kind: pod, name: old, where: { spec.nodeName: node-2 } }
@@ -259,7 +259,7 @@ stops:
       - seen: { node: null, old: null }
         says: { en: 'old is evicted, but the taint keeps your own pod out too.', zh-CN: old 被驱逐了，可你自己的 Pod 也被污点挡在外面。 }
       - seen: { node: null }
-        says: { en: 'old stays, and the taint keeps your pod from the only node that it selects.', zh-CN: old 还在；你的 Pod 只认 node-2，却被污点挡住了。 }
+        says: { en: 'old stays, and the taint keeps your pod from the only node that it selects.', zh-CN: old 还在；你的 Pod 只能去 node-2，却被污点挡住了。 }
       - seen: { old: null }
         says: { en: 'old is evicted, and your pod runs on $SEEN(node).', zh-CN: old 被驱逐了，你的 Pod 在 $SEEN(node) 上运行。 }
       - says: { en: 'old stays, and your pod runs on $SEEN(node).', zh-CN: old 还在，你的 Pod 在 $SEEN(node) 上运行。 }
@@ -281,14 +281,14 @@ quiz:
   stop: 5
   ask:
     en: A pod’s node selector matches only one node. That node has a NoSchedule taint, which the pod does not tolerate. What happens?
-    zh-CN: 某个 Pod 的 nodeSelector 只匹配一个节点，而该节点带有它不能容忍的 NoSchedule 污点。结果会怎样？
+    zh-CN: 某个 Pod 的 nodeSelector 只匹配一个节点，而该节点带有 Pod 不能容忍的 NoSchedule 污点。结果会怎样？
   options:
     - text:
         en: It runs on that node
         zh-CN: 在该节点上运行
       because:
         en: A selector does not override a taint.
-        zh-CN: nodeSelector 压不过污点。
+        zh-CN: nodeSelector 不能绕过污点。
     - text:
         en: It stays Pending
         zh-CN: 一直处于 Pending

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [Service 不通的排查步骤, 连接被拒绝是什么原因, 访问 Pod 超时怎么办, Pod 是 Running 却连不上, Service 访问不通怎么排查, 浏览器为什么打不开我的应用]
 answer:
   en: Running only means that a program has started, and not that anything leads to it. A request also needs a way in, a name that DNS knows, a Service that selects a ready pod, the port on which the program listens, and no NetworkPolicy that blocks it. Follow the request, and check these in turn.
-  zh-CN: Running 只说明程序启动了，并不说明有路通向它。请求要送达，还得满足几点：有入口，DNS 能解析名字，Service 选中了就绪的 Pod，端口有程序监听，NetworkPolicy 没有拦截。顺着请求的去向，逐项检查即可。
+  zh-CN: Running 只说明程序启动了，并不说明请求能到达程序。请求要送达，还得满足几点：有入口，DNS 能解析名字，Service 选中了就绪的 Pod，端口有程序监听，NetworkPolicy 没有拦截。顺着请求的去向，逐项检查即可。
 
 cluster: { nodes: 2, options: { network.plugin: calico } }
 files:
@@ -117,7 +117,7 @@ stops:
   - name: { en: The name, zh-CN: 名字 }
     text:
       en: So we test from [a pod inside](pods/default/client), and call the server by its name, `web`. DNS does not know it, because a pod’s name is not registered by itself. A Service’s is, and [ours](services/default/shop) is called `shop`, or `shop.default` from another namespace.
-      zh-CN: 那就改从[集群里的 Pod](pods/default/client) 测试，用服务器的名字 `web` 访问。DNS 不认识它，因为 Pod 的名字不会自动登记到 DNS，Service 的名字才会，而[我们的 Service](services/default/shop) 叫 `shop`。如果从别的命名空间访问，还得写成 `shop.default`。
+      zh-CN: 那就改从[集群里的 Pod](pods/default/client) 测试，用服务器的名字 `web` 访问。DNS 查不到这个名字，因为 Pod 的名字不会自动登记到 DNS，Service 的名字才会，而[我们的 Service](services/default/shop) 叫 `shop`。如果从别的命名空间访问，还得写成 `shop.default`。
     poll:
       question: { en: 'The pod client calls the server by its pod’s name, web. What happens?', zh-CN: client 用服务器 Pod 的名字 web 来访问，会怎样？ }
       options:
@@ -129,7 +129,7 @@ stops:
         - en: The client first needs an address, and DNS does not list this pod under its own name.
           zh-CN: 客户端得先查到地址，而这个 Pod 的名字并没有登记在 DNS 里。
         - en: The Service is called shop, so a call to the name web never reaches it.
-          zh-CN: Service 的名字是 shop，访问 web 的请求根本到不了它那里。
+          zh-CN: Service 的名字是 shop，访问 web 的请求根本到不了这个 Service。
     do:
       - run: kubectl exec client -- wget -T 3 -qO- web
       - *listServices
@@ -145,7 +145,7 @@ stops:
   - name: { en: The selector, zh-CN: 选择算符 }
     text:
       en: With the right name, the request gets as far as [the Service](services/default/shop), and is refused. Its **EndpointSlice** should list the addresses of its pods, but [is empty](#chapter-output). Compare its selector with the label of [the pod](pods/default/web). Kubernetes accepts such a typo without a warning.
-      zh-CN: 名字对了，请求到达 [Service](services/default/shop)，却被拒绝。它的 **EndpointSlice** 本该列出后端 Pod 的地址，现在却[是空的](#chapter-output)。对比一下它的选择算符和 [Pod](pods/default/web) 的标签：这样的拼写错误，Kubernetes 会照单全收，不给任何警告。
+      zh-CN: 名字对了，请求到达 [Service](services/default/shop)，却被拒绝。它的 **EndpointSlice** 本该列出后端 Pod 的地址，现在却[是空的](#chapter-output)。对比一下 Service 的选择算符和 [Pod](pods/default/web) 的标签：这样的拼写错误，Kubernetes 会照单全收，不给任何警告。
     keywords: [no endpoints, endpoints none, 没有端点]
     do:
       - &call
@@ -168,7 +168,7 @@ stops:
   - name: { en: Readiness, zh-CN: 就绪状态 }
     text:
       en: We correct the selector, and the request fails just as before. [The pod](pods/default/web) is Running, but [0/1 ready](#chapter-output), and a Service uses only ready pods. Its **readiness probe**, a regular test by the node, asks the wrong port. `kubectl describe pod` shows each failure.
-      zh-CN: 改正选择算符之后，请求照样失败。[Pod](pods/default/web) 虽然是 Running，[READY 却是 0/1](#chapter-output)，而 Service 只把请求发给就绪的 Pod。原来它的**就绪探针**，也就是节点对它的定期检查，探测了错误的端口。用 `kubectl describe pod` 可以看到失败的记录。
+      zh-CN: 改正选择算符之后，请求照样失败。[Pod](pods/default/web) 虽然是 Running，[READY 却是 0/1](#chapter-output)，而 Service 只把请求发给就绪的 Pod。原来是**就绪探针**（节点对 Pod 的定期检查）探测了错误的端口。用 `kubectl describe pod` 可以看到失败的记录。
     keywords: [0/1 Running]
     do:
       - { apply: shop.yaml, replace: [{ from: 'app: wbe', to: 'app: web' }] }
@@ -182,7 +182,7 @@ stops:
         httpGet: {path: /, port: 8081}
     says:
       en: The Service selects the pod, but sends it nothing while it is not ready.
-      zh-CN: Service 选中了 Pod，但它没有就绪，就收不到请求。
+      zh-CN: Service 选中了 Pod，但 Pod 没有就绪，收不到请求。
     goal:
       - *refused
       - objects: { kind: endpoints, name: shop, where: { 'subsets[0].notReadyAddresses[0].targetRef.name': web } }
@@ -213,7 +213,7 @@ stops:
   - name: { en: A policy, zh-CN: 网络策略 }
     text:
       en: We correct the port, but meanwhile someone adds [a NetworkPolicy](#chapter-output), a firewall rule for pods. It lets in only callers with the label `role=frontend`, which [our client](pods/default/client) lacks. Its packets are dropped, so it waits and gives up. A timeout points to a filter or a route, and a refusal to the endpoints or the port.
-      zh-CN: 端口改对了，可这时有人加了[一条 NetworkPolicy](#chapter-output)，即 Pod 的防火墙规则。它只放行带 `role=frontend` 标签的调用方，而[客户端](pods/default/client)没有这个标签。数据包被丢弃，客户端等到超时才放弃。遇到超时，先查过滤规则和路由；遇到连接被拒绝，先查端点和端口。
+      zh-CN: 端口改对了，可这时有人加了[一条 NetworkPolicy](#chapter-output)，即 Pod 的防火墙规则。这条策略只放行带 `role=frontend` 标签的调用方，而[客户端](pods/default/client)没有这个标签。数据包被丢弃，客户端等到超时才放弃。遇到超时，先查过滤规则和路由；遇到连接被拒绝，先查端点和端口。
     poll:
       question: { en: A firewall rule drops the client’s packets. What does the client report?, zh-CN: 防火墙规则丢弃了客户端的数据包，客户端会报什么错？ }
       options:
@@ -291,7 +291,7 @@ stops:
     subject: [request]
     says:
       en: The Service still selects the old label, so the request stops there.
-      zh-CN: Service 选择的还是旧标签，请求到它那里就停了。
+      zh-CN: Service 选择的还是旧标签，所以请求停在了这一步。
     goal: *refused
     measures:
       endpoint: { output: 'kubectl get endpoints shop -o jsonpath={.subsets[0].addresses[0].targetRef.name}' }
@@ -322,13 +322,13 @@ quiz:
   stop: 5
   ask:
     en: From a test pod, the server answers at its own IP address, on port 8080. Its Service lists the server as a ready endpoint, yet refuses the connection. What do you check?
-    zh-CN: 从测试 Pod 直接访问服务器的 IP 和 8080 端口是通的。Service 也把它列为就绪的端点，可是经 Service 访问却被拒绝。该检查什么？
+    zh-CN: 从测试 Pod 直接访问服务器的 IP 和 8080 端口是通的。Service 也把该 Pod 列为就绪的端点，可是经 Service 访问却被拒绝。该检查什么？
   options:
     - text: { en: The Service’s label selector, zh-CN: Service 的标签选择算符 }
       because: { en: 'The pod is an endpoint, so the selector matches.', zh-CN: Pod 已经是端点，说明选择算符是匹配的。 }
     - text: { en: The Service’s targetPort, zh-CN: Service 的 targetPort }
       right: true
-      because: { en: 'It must be 8080, where the server listens.', zh-CN: 它必须是服务器实际监听的 8080。 }
+      because: { en: 'It must be 8080, where the server listens.', zh-CN: 该端口必须是服务器实际监听的 8080。 }
     - text: { en: The server’s readiness probe, zh-CN: 服务器的就绪探针 }
       because: { en: 'The endpoint is ready, so the probe passes.', zh-CN: 端点已就绪，说明探针是通过的。 }
 lesson: out-of-reach

@@ -6,7 +6,7 @@ wordings:
   zh-CN: [PV 和 PVC 的区别, 数据持久化有哪些方式, StorageClass 与动态制备, PV 的访问模式和回收策略, PV 的生命周期有哪些阶段, emptyDir 和 hostPath 的区别, 什么是 CSI, Pod 重建后数据为什么丢失, 多个 Pod 如何共享同一个存储目录, PVC 为什么一直 Pending]
 answer:
   en: Data lasts only as long as the place where it is kept. Anything important belongs on a disk of its own, which a pod gets through a claim.
-  zh-CN: 存放的地方没了，数据也就没了。重要的数据要放在独立的磁盘上，Pod 通过 PVC 来申请它。
+  zh-CN: 存放的地方没了，数据也就没了。重要的数据要放在独立的磁盘上，Pod 可以通过 PVC 申请这种磁盘。
 
 cluster:
   nodes: [{ name: node-1, zone: zone-a }, { name: node-2, zone: zone-a }]
@@ -166,7 +166,7 @@ stops:
   - name: { en: A volume in the pod, zh-CN: Pod 里的卷 }
     text:
       en: Ann left a review on [your page](#visitor-window). It went into the simplest kind of volume, an **emptyDir**. Then [the pod](pods/default/site-*) is replaced.
-      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价，它存进了最简单的一种卷，叫 **emptyDir**。随后，[Pod](pods/default/site-*) 被换掉了。
+      zh-CN: 顾客 Ann 在[你的网页](#visitor-window)上留了一条评价。评价存进了 **emptyDir**，这是最简单的一种卷。随后，[Pod](pods/default/site-*) 被换掉了。
     keywords: [emptyDir, hostPath, 存储卷, 数据卷]
     label: { en: new pod, zh-CN: 换 Pod }
     do:
@@ -204,7 +204,7 @@ stops:
       zh-CN: 想长久保存，就用 [PVC](#cluster-claim)（**持久卷申领**）来申请存储。
     aside:
       en: A claim also names a **StorageClass**, a kind of storage that the cluster offers, or gets the default one. This class waits for a pod, to learn where the disk is needed. Until it has a volume, a claim is Pending.
-      zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才知道该把磁盘建在哪里。拿到卷之前，PVC 一直处于 Pending 状态。
+      zh-CN: PVC 还可以指定 **StorageClass**，也就是集群提供的哪一种存储，不写就用默认的。这里的 StorageClass 要等 Pod 出现，才能确定把磁盘建在哪里。拿到卷之前，PVC 一直处于 Pending 状态。
     keywords: [PVC Pending, WaitForFirstConsumer, waiting for first consumer, SC]
     do:
       - apply: claim.yaml
@@ -231,7 +231,7 @@ stops:
       zh-CN: 换一个使用该 PVC 的新 Pod，再请 Ann 重写一次评价。
     aside:
       en: The StorageClass’s plugin, a **CSI driver**, creates the disk. The cluster records it as a **PersistentVolume** (PV). This is called dynamic provisioning. With static provisioning, an administrator makes the PV beforehand, and it is `Available` until a claim takes it.
-      zh-CN: '**CSI 驱动**是 StorageClass 指定的存储插件，由它创建磁盘，集群把磁盘记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，被申领之前状态是 `Available`。'
+      zh-CN: '**CSI 驱动**是 StorageClass 指定的存储插件，负责创建磁盘，集群再把磁盘记为一个 **PV**（持久卷）。这叫动态制备。静态制备则由管理员事先建好 PV，这些 PV 被申领之前，状态是 `Available`。'
     keywords: [CSI, dynamic provisioning, static provisioning, Bound, Available, 动态供应]
     do:
       - { apply: site.yaml, replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: data}' }] }
@@ -254,7 +254,7 @@ stops:
       zh-CN: 这块磁盘叫**持久卷**（PV）。现在把网站搬到 node-2，留意[访客的窗口](#visitor-window)。
     aside:
       en: A cloud disk can follow only within its **zone**, or data centre. A **hostPath** volume, which is a directory of the node itself, would have stayed behind on node-1.
-      zh-CN: 云盘只能在同一个**可用区**，也就是同一个数据中心里挂接。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
+      zh-CN: 云盘只能在同一个**可用区**（即同一个数据中心）内挂接。如果用的是 **hostPath** 卷，也就是节点自己的目录，数据就会留在 node-1 上带不走。
     poll:
       question: { en: What does a new pod on node-2 find?, zh-CN: node-2 上的新 Pod 会看到什么？ }
       options:
@@ -284,10 +284,10 @@ stops:
     deeper: true
     text:
       en: Can [a second pod](pods/default/guest) share the storage from node-1? That depends on the **access mode** of [the claim](#cluster-claim). `ReadWriteOnce` allows one node at a time. `ReadWriteMany` allows several, but needs a new claim on a shared file system. There are also `ReadOnlyMany`, and `ReadWriteOncePod` for a single pod.
-      zh-CN: node-1 上的[另一个 Pod](pods/default/guest) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点；`ReadWriteMany` 允许多个，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
+      zh-CN: node-1 上的[另一个 Pod](pods/default/guest) 能同时使用这块存储吗？这要看 [PVC](#cluster-claim) 的**访问模式**。`ReadWriteOnce` 同一时间只允许一个节点使用；`ReadWriteMany` 允许多个节点同时使用，但得在共享文件系统上新建 PVC。此外还有多节点只读的 `ReadOnlyMany`，和只限一个 Pod 的 `ReadWriteOncePod`。
     aside:
       en: A pod that waits for a disk which another node holds gets a Multi-Attach error.
-      zh-CN: 磁盘被别的节点占着时，等待它的 Pod 会报 Multi-Attach error。
+      zh-CN: 磁盘被别的节点占着时，等待该磁盘的 Pod 会报 Multi-Attach error。
     keywords: [RWO, RWX, ROX, Multi-Attach error, 共享存储]
     label: ReadWriteOnce
     do:
@@ -325,7 +325,7 @@ stops:
     deeper: true
     text:
       en: Now we delete the pods and the claim, and then claim again. The old PV’s **reclaim policy** decides what happens to [the data](#cluster-volume). `Delete`, a StorageClass’s default, destroys the disk. If we first change it to `Retain`, [the PV](#cluster-volume) stays, as `Released`, but no new claim gets it until an administrator frees it. A third policy, `Recycle`, has been deprecated since Kubernetes 1.10.
-      zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 用不了它。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
+      zh-CN: 现在删除 Pod 和 PVC，再重新申请。[数据](#cluster-volume)的去留由 PV 的**回收策略**决定。StorageClass 默认用 `Delete`，连磁盘一起销毁。如果事先改成 `Retain`，[PV](#cluster-volume) 就会保留下来，状态变为 `Released`，但管理员处理之前，新的 PVC 无法使用这个 PV。第三种策略 `Recycle` 从 Kubernetes 1.10 起已被弃用。
     keywords: [Retain, Recycle, Released, persistentVolumeReclaimPolicy]
     label: Retain
     do:
@@ -341,7 +341,7 @@ stops:
     play: [gone, detach]
     says:
       en: With Retain, the PV is Released and keeps the review. Delete would have destroyed it.
-      zh-CN: 用 Retain，PV 变为 Released，评价还在；用 Delete 就销毁了。
+      zh-CN: 用 Retain，PV 变为 Released，评价还在；用 Delete 则全部销毁。
     goal:
       objects: { kind: pv, where: { status.phase: Released } }
     choices:
@@ -375,7 +375,7 @@ stops:
     deeper: true
     text:
       en: Volumes differ in the losses that they survive. [A Deployment](deployments.apps/default/diary) starts a program on node-1 that keeps a diary, and then something is destroyed. We mark a dead node as out of service, which frees its cloud disks without further waiting.
-      zh-CN: 不同的卷，扛得住的故障也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动写日记的程序，随后我们毁掉一样东西。节点断电后，我们把它标记为停止服务，好让云盘立即解除挂接。
+      zh-CN: 不同的卷，扛得住的故障也不同。[一个 Deployment](deployments.apps/default/diary) 在 node-1 上启动了一个写日记的程序，随后我们毁掉一样东西。节点断电后，我们把该节点标记为停止服务，好让云盘立即解除挂接。
     knobs:
       - name: volume
         label: { en: The diary is in, zh-CN: 日记存放在 }
@@ -442,7 +442,7 @@ quiz:
   stop: 3
   ask:
     en: A database uses a PVC whose PV has the reclaim policy `Delete`. You delete only its Deployment. What happens to the data?
-    zh-CN: 数据库使用一个 PVC，对应 PV 的回收策略是 `Delete`。你只删除了它的 Deployment，数据会怎样？
+    zh-CN: 数据库使用一个 PVC，对应 PV 的回收策略是 `Delete`。你只删除了数据库的 Deployment，数据会怎样？
   options:
     - text: { en: It is deleted with the last pod, zh-CN: 随最后一个 Pod 一起删除 }
       because: { en: 'The policy applies when the claim is deleted, not a pod.', zh-CN: 回收策略在删除 PVC 时才生效，与删除 Pod 无关。 }

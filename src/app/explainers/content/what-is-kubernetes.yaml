@@ -6,7 +6,7 @@ wordings:
   zh-CN: [什么是 k8s, 为什么需要容器编排, Kubernetes 和 Docker 的关系与区别, Kubernetes 有哪些功能和优势, k8s 为什么弃用 Docker, 什么是容器运行时, 不再支持 Docker 后镜像还能用吗]
 answer:
   en: Kubernetes runs your programs on a group of machines, and keeps them running when one fails. Docker alone fails with its machine.
-  zh-CN: Kubernetes 在一组机器上替你运行程序，坏了一台，它会让程序重新跑起来。只用 Docker，机器一坏程序就停了。
+  zh-CN: Kubernetes 在一组机器上替你运行程序，即使坏了一台机器，也能让程序重新运行起来。只用 Docker，机器一坏程序就停了。
 
 # The first pod goes to the larger node, whatever the reader's words are.
 cluster: { nodes: [{ name: node-1, cpu: 8, memory: 16Gi }, { name: node-2 }] }
@@ -53,7 +53,7 @@ stops:
   - name: { en: Docker on one machine, zh-CN: 一台机器上的 Docker }
     text:
       en: '[Your site](#cluster-container:name=site) runs in a **container**: a program packed with its files. **Docker** runs it, beside [a blog](#cluster-container:name=blog). What if both crash in the night?'
-      zh-CN: '[你的网站](#cluster-container:name=site)运行在**容器**里，容器就是连同所需文件一起打包的程序。这台机器用 **Docker** 运行网站和[一个博客](#cluster-container:name=blog)。要是它们半夜都崩溃了呢？'
+      zh-CN: '[你的网站](#cluster-container:name=site)运行在**容器**里，容器就是连同所需文件一起打包的程序。这台机器用 **Docker** 运行网站和[一个博客](#cluster-container:name=blog)。要是两者半夜都崩溃了呢？'
     aside:
       en: Only the site was started with `--restart always`. The number 137 is the exit code of a program that was killed.
       zh-CN: 只有网站在启动时加了 `--restart always`。137 是程序被强行杀死时的退出码。
@@ -90,10 +90,10 @@ stops:
   - name: { en: Tell the cluster instead, zh-CN: 交给集群来管 }
     text:
       en: We start again, with Kubernetes. It joins the nodes into a **cluster**, [managed](#cluster-control-plane) by its **control plane**. We hand it [an order](deployments.apps/default/site) to keep your site running, a **Deployment**. The container now comes in [a wrapper](newPods), a **pod**.
-      zh-CN: 我们用 Kubernetes 从头再来。它把节点连成一个**集群**，由**控制平面**[统一管理](#cluster-control-plane)。我们提交一个“让网站一直运行”的[要求](deployments.apps/default/site)，也就是 **Deployment**。这次容器多了[一层外壳](newPods)，叫 **Pod**。
+      zh-CN: 我们用 Kubernetes 从头再来。Kubernetes 把节点连成一个**集群**，由**控制平面**[统一管理](#cluster-control-plane)。我们提交一个“让网站一直运行”的[要求](deployments.apps/default/site)，也就是 **Deployment**。这次容器多了[一层外壳](newPods)，叫 **Pod**。
     aside:
       en: The command **kubectl** sends the order. Visitors come in through a **Service**, and the pods to which it leads are its **endpoints**.
-      zh-CN: 这个要求是用 **kubectl** 命令提交的。访客从 **Service** 进来，它指向的那些 Pod 叫作**端点**。
+      zh-CN: 这个要求是用 **kubectl** 命令提交的。访客通过 **Service** 访问网站，Service 指向的那些 Pod 叫作**端点**。
     do:
       - keepReloading: false
       - fault: { type: nodeStart, node: node-1 }
@@ -119,7 +119,7 @@ stops:
       zh-CN: 控制平面会不断对比你的要求和实际情况。再拔一次 node-1 的电源。
     aside:
       en: Kubernetes waits that long in case the node returns. Then it gives the pod up, or **evicts** it. The **Service** drops the pod from its **endpoints** sooner, after about a minute.
-      zh-CN: Kubernetes 等这么久，是因为节点也许还会恢复。等不到，它就放弃这个 Pod，这叫**驱逐**。**Service** 则快一些，大约一分钟后就把它从**端点**里去掉了。
+      zh-CN: Kubernetes 等这么久，是因为节点也许还会恢复。如果节点迟迟不恢复，就放弃这个 Pod，这叫**驱逐**。**Service** 则快一些，大约一分钟后就把该 Pod 从**端点**里去掉了。
     poll:
       question:
         en: node-1 loses power again. What does Kubernetes do?
@@ -131,7 +131,7 @@ stops:
       right: 2
       whyNot:
         - en: Kubernetes manages the programs on the machines. It cannot switch a machine back on.
-          zh-CN: Kubernetes 管理的是机器上的程序，它没法给机器重新通电。
+          zh-CN: Kubernetes 管理的是机器上的程序，没法给机器重新通电。
         - en: The running program was lost when the power failed, so there is nothing left to move.
           zh-CN: 一断电，运行中的程序就没了，已经没有东西可以迁走。
     knobs:
@@ -165,9 +165,9 @@ stops:
         says: { en: 'Visitors got no answer for six minutes. Then Kubernetes started a new pod by itself.', zh-CN: 网站有六分钟打不开，之后 Kubernetes 自己启动了新 Pod。 }
       - says:
           en: $SEEN(left|copy|copies) kept answering, until there were $KNOB(copies) again.
-          zh-CN: 有 $SEEN(left) 份一直在响应，后来又恢复到 $KNOB(copies) 份。
+          zh-CN: 有 $SEEN(left) 份网站一直在响应，后来又恢复到 $KNOB(copies) 份。
     turn:
-      ask: { en: 'keep a copy running while another loses power.', zh-CN: 想办法让网站断电一份，其余照常运行。 }
+      ask: { en: 'keep a copy running while another loses power.', zh-CN: 想办法在一份网站断电时，让其余的照常运行。 }
       seen: { lost: { min: 1 }, left: { min: 1 } }
       parts:
         lost: { en: 'a copy loses its machine', zh-CN: '有一份断了电' }
@@ -180,7 +180,7 @@ stops:
       zh-CN: node-1 恢复了。今后你只管修改[要求](deployments.apps/default/site)，其余的交给 Kubernetes。
     aside:
       en: Managing containers across machines is called **orchestration**, and Kubernetes is an open-source system for it. Its name, spoken “koo-ber-NET-eez”, is Greek for the helmsman who steers a ship. The short form **K8s** (“kates”) counts the eight letters between the K and the s. The idea comes from Google’s own system, Borg. Older texts call the control plane Master. Each new pod becomes an **endpoint** of the **Service**. You change the order with the command **kubectl**.
-      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。它的名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 **Service** 的**端点**。修改要求用的是 **kubectl** 命令。
+      zh-CN: 跨机器管理容器叫**容器编排**，Kubernetes 就是一个开源的容器编排系统。这个名字来自希腊语，意思是舵手，读音近似“库伯内提斯”。简写 **K8s** 里的 8，指的是 K 和 s 之间的八个字母。这套做法源自 Google 内部的 Borg 系统。旧教材把控制平面叫作 Master（主节点）。每个新 Pod 都会成为 **Service** 的**端点**。修改要求用的是 **kubectl** 命令。
     label: { en: More copies, zh-CN: 多运行几份 }
     do:
       - fault: { type: nodeStart, node: node-1 }
@@ -207,14 +207,14 @@ stops:
         subject: [newPods]
         says:
           en: Kubernetes started a pod with the new words, and then removed the old one.
-          zh-CN: Kubernetes 先启动新内容的 Pod，再删除旧 Pod。
+          zh-CN: Kubernetes 先启动带有新欢迎语的 Pod，再删除旧 Pod。
         goal:
           objects: { kind: pods, count: 1, every: true, where: { 'spec.containers[0].env[0].value': Open all night, 'status.conditions[type=Ready].status': 'True' } }
 
   - name: { en: Where is Docker now?, zh-CN: Docker 去哪儿了 }
     text:
       en: Each node still needs a program that starts containers, a **container runtime**. This used to be Docker. Kubernetes 1.24 removed its adapter for Docker, dockershim, and here uses [containerd](#cluster-actor), which Docker itself is built on. Docker still packs a program and its files into an **image**, from which any runtime can start a container.
-      zh-CN: 每个节点仍然需要一个真正启动容器的程序，即**容器运行时**。过去用的是 Docker。Kubernetes 1.24 移除了对接它的 dockershim，这里用的是 [containerd](#cluster-actor)，Docker 的底层也是它。Docker 仍然用来把程序和文件打包成**镜像**，任何运行时都能用镜像启动容器。
+      zh-CN: 每个节点仍然需要一个真正启动容器的程序，即**容器运行时**。过去用的是 Docker。Kubernetes 1.24 移除了对接 Docker 的 dockershim。这里用的是 [containerd](#cluster-actor)，它也是 Docker 的底层组件。Docker 仍然用来把程序和文件打包成**镜像**，任何运行时都能用镜像启动容器。
     deeper: true
     keywords: [dockershim, containerd]
     do:
@@ -247,7 +247,7 @@ quiz:
       right: true
       because:
         en: It was never part of the desired state, so nothing is missing.
-        zh-CN: 期望状态里本来就没有它，集群也就不会去补。
+        zh-CN: 期望状态里本来就没有这个容器，集群也就不会重建它。
     - text: { en: Replaces it at once, zh-CN: 立即另起一个 }
       because:
         en: Kubernetes does not adopt containers that others have started.

@@ -68,7 +68,7 @@ stops:
   - name: { en: Interchangeable pods, zh-CN: 可以互相替代的 Pod }
     text:
       en: 'Your website needs two servers, and it does not matter which one answers. They are **stateless**: they keep no data. An object that makes and replaces pods for you is a **workload**, and the one for this case is [a Deployment](deployments.apps/default/web). Watch it make [two pods](newPods) with random names.'
-      zh-CN: 你的网站需要两个服务器，由哪个响应都一样。它们是**无状态**的，自己不存数据。替你创建和补充 Pod 的对象叫**工作负载**，适合这种情况的是 [Deployment](deployments.apps/default/web)。看，它创建了[两个 Pod](newPods)，名字是随机的。
+      zh-CN: 你的网站需要两个服务器，由哪个响应都一样。这些服务器是**无状态**的，自己不存数据。替你创建和补充 Pod 的对象叫**工作负载**，适合这种情况的是 [Deployment](deployments.apps/default/web)。看，它创建了[两个 Pod](newPods)，名字是随机的。
     do:
       - run: kubectl create deployment web --image=nginx:1.27 --replicas=2
     play: [createReplicaSet]
@@ -83,7 +83,7 @@ stops:
   - name: { en: Pods with an identity, zh-CN: 有固定身份的 Pod }
     text:
       en: A database is **stateful**. Each member has its own data, and the others must be able to find it again. So we add [a StatefulSet](statefulsets.apps/default/db). It numbers [its pods](newPods), starts them in order, and gives each [its own claim](persistentvolumeclaims/default/data-db-*). A claim, or **PVC**, asks for a disk that outlives the pod. [A headless Service](services/default/db) gives each pod a DNS name.
-      zh-CN: 数据库是**有状态**的：每个成员有自己的数据，还得让别的成员总能找到它。所以我们用 [StatefulSet](statefulsets.apps/default/db)。它给 [Pod](newPods) 编号，按顺序启动，并为每个 Pod 创建[专属的 PVC](persistentvolumeclaims/default/data-db-*)。**PVC** 用来申请一块不随 Pod 消失的磁盘。[无头 Service](services/default/db) 则让每个 Pod 有固定的域名。
+      zh-CN: 数据库是**有状态**的：每个成员有自己的数据，还得让别的成员总能找到它。所以我们用 [StatefulSet](statefulsets.apps/default/db)。StatefulSet 会给 [Pod](newPods) 编号，按顺序启动，并为每个 Pod 创建[专属的 PVC](persistentvolumeclaims/default/data-db-*)。**PVC** 用来申请一块不随 Pod 消失的磁盘。[无头 Service](services/default/db) 则让每个 Pod 有固定的域名。
     do:
       - apply: db.yaml
     play: [createPods, roundNext]
@@ -91,7 +91,7 @@ stops:
     subject: [newPods]
     says:
       en: A StatefulSet numbers its pods, and gives each a disk of its own.
-      zh-CN: StatefulSet 给 Pod 编号，并让它们各有一块磁盘。
+      zh-CN: StatefulSet 给 Pod 编号，并让每个 Pod 各有一块磁盘。
     goal:
       - objects: { kind: statefulset, name: db, where: { status.readyReplicas: 2 } }
       - objects: { kind: pvc, where: { status.phase: Bound }, count: 2 }
@@ -99,7 +99,7 @@ stops:
   - name: { en: One pod on each node, zh-CN: 每个节点一个 Pod }
     text:
       en: Some programs look after the machine itself, by collecting its logs or setting up its network. Every **node**, or machine of the cluster, needs exactly one copy. We add [a DaemonSet](daemonsets.apps/default/agent), which has no `replicas` field at all. There are two worker nodes, so it makes [two pods](newPods), one on each. DaemonSets also run the agents of storage and monitoring systems.
-      zh-CN: 有些程序是为机器本身服务的，比如采集日志、配置网络。集群里的每台机器（**节点**）都恰好需要一份。我们加上 [DaemonSet](daemonsets.apps/default/agent)，它根本没有 `replicas` 字段。工作节点有两个，它就创建[两个 Pod](newPods)，每个节点一个。存储系统和监控系统的代理程序，通常也用 DaemonSet 来运行。
+      zh-CN: 有些程序是为机器本身服务的，比如采集日志、配置网络。集群里的每台机器（**节点**）都恰好需要运行一份。我们加上 [DaemonSet](daemonsets.apps/default/agent)，它根本没有 `replicas` 字段。工作节点有两个，它就创建[两个 Pod](newPods)，每个节点一个。存储系统和监控系统的代理程序，通常也用 DaemonSet 来运行。
     keywords: [DaemonSet, ds, 守护进程集]
     do:
       - apply: agent.yaml
@@ -164,7 +164,7 @@ stops:
   - name: { en: Add a node, zh-CN: 增加一个节点 }
     text:
       en: Finally we add nodes. [The DaemonSet](daemonsets.apps/default/agent) gives each [a pod](newPods) at once, although nobody edited anything. [The Deployment](deployments.apps/default/web) and [the StatefulSet](statefulsets.apps/default/db) still have the two pods that we asked for, so they do nothing. All three are for programs that keep running. Work that ends belongs in a Job or a CronJob.
-      zh-CN: 最后增加节点。谁也没改配置，[DaemonSet](daemonsets.apps/default/agent) 就立刻给每个新节点配上了[一个 Pod](newPods)。[Deployment](deployments.apps/default/web) 和 [StatefulSet](statefulsets.apps/default/db) 都已有两个副本，所以毫无动静。这三种工作负载都用于长期运行的程序；做完就结束的任务，要用 Job 或 CronJob。
+      zh-CN: 最后我们增加节点。虽然没有人改配置，[DaemonSet](daemonsets.apps/default/agent) 却立刻给每个新节点配上了[一个 Pod](newPods)。[Deployment](deployments.apps/default/web) 和 [StatefulSet](statefulsets.apps/default/db) 都已有两个副本，所以毫无动静。这三种工作负载都用于长期运行的程序；做完就结束的任务，要用 Job 或 CronJob。
     knobs:
       - { name: added, label: { en: Nodes to add, zh-CN: 增加几个节点 }, min: 1, max: 3, start: 1 }
     do:

@@ -8,8 +8,8 @@ export default {
   page: '{{url}} 的页面',
   links: '页面中的链接',
   start: {
-    some: '这个浏览器在集群之外。它现在可以打开：',
-    none: '这个浏览器在集群之外。它可以访问节点端口、负载均衡器、Ingress 和 Gateway，也可以通过 localhost 访问 port-forward 或 Docker 发布的端口。',
+    some: '这个浏览器位于集群之外，目前可以打开：',
+    none: '这个浏览器位于集群之外，可以访问节点端口、负载均衡器、Ingress 和 Gateway，也可以通过 localhost 访问 port-forward 或 Docker 发布的端口。',
   },
   error: {
     title: '无法加载页面',
@@ -72,5 +72,5 @@ export default {
   cut: '响应超过 {{limit}} 个字符，仅以文本形式显示开头部分。',
   overLimit: '只加载了前 {{limit}} 个样式表和图片。',
   failedResources: '没能加载 {{paths}}。',
-  certificate: '这里不检查证书。真实的浏览器遇到不信任的证书会发出警告。',
+  certificate: '这里不检查证书。真实的浏览器遇到不受信任的证书会发出警告。',
 };

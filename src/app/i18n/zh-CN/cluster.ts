@@ -3,7 +3,7 @@ export default {
   outside: '集群之外',
   outsideShort: '集群之外',
   noMachines: '还没有机器，Pod 无处运行。',
-  noPods: '这些是集群中的机器，Pod 会运行在它们上面。',
+  noPods: '这些是集群中的机器，Pod 将在这些机器上运行。',
   more: '还有 {{number}} 个',
   missing: '不存在',
   controlPlane: {

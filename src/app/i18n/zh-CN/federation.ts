@@ -18,7 +18,7 @@ export default {
   work: { none: '没有 Work', pending: '尚未应用', applied: '已应用', failed: '被拒绝', evicting: '已驱逐', deleting: '删除中' },
   failover: '故障转移',
   failoverPolicy: '故障转移策略',
-  failoverHint: '创建或删除一条 ClusterTaintPolicy，它会把副本迁出未就绪的集群',
+  failoverHint: '创建或删除一条 ClusterTaintPolicy，该策略会把副本迁出未就绪的集群',
   on: '开',
   off: '关',
   ready: 'Ready',

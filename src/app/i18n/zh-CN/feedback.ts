@@ -8,8 +8,8 @@ export default {
     undo: '撤销这一步',
     undoAndFile: '撤销并改正第 {{line}} 行',
     undoAndCommand: '撤销并改正命令',
-    needsUndo: '现在光改正已经不够了，请先撤销。',
-    undoesLater: '撤销它时，之后的操作也会一并撤销。',
+    needsUndo: '现在仅靠改正已无法解决，请先撤销。',
+    undoesLater: '撤销这一步时，之后的操作也会一并撤销。',
   },
   wanted: '任务说明里描述的结果。',
   now: {
@@ -21,7 +21,7 @@ export default {
     silent: '{{subject}}没有任何输出。',
     fails: '{{subject}}失败。{{text}}',
     failed: '你的命令失败了。',
-    notRun: '你运行过的命令还没有达到目标。',
+    notRun: '你运行过的命令还没能达成目标。',
     notYet: '集群还没有达到目标。',
     noRelease: 'Helm 里没有处于这种状态的 Release。',
     noLog: 'Pod 的日志与目标不符。',
@@ -31,10 +31,10 @@ export default {
     dockerFields: 'Docker 报告的是“{{fields}}”。',
     reportsNone: '{{kind}} {{name}} 没有报告“{{field}}”。',
     differs: '{{kind}} {{name}} 的“{{field}}”与目标不符。',
-    objects: '这样的 {{kind}} 有 {{number}} 个：{{names}}',
+    objects: '目前有 {{number}} 个这样的 {{kind}}：{{names}}',
     noObjects: '还没有符合目标的 {{kind}}。',
     hidden: '目标还没有达到，原因需要你自己查找。',
-    passing: '目标眼下达到了，但维持不了多久。',
+    passing: '目标暂时达到了，但这一状态无法保持。',
   },
   where: {
     line: '{{file}} 第 {{line}} 行',
@@ -46,9 +46,9 @@ export default {
   cause: {
     replaced: '{{where}}用的是“{{typed}}”，任务需要的是“{{meant}}”。',
     lookAlike: '{{where}}的“{{typed}}”里是{{wrong}}，任务需要的是{{right}}。',
-    wrong: '{{where}}里的“{{typed}}”不是任务需要的。',
-    obstacle: '运行“{{command}}”之后，照任务的步骤做已经达不到目标了。',
-    clickObstacle: '你在页面上操作之后，照任务的步骤做已经达不到目标了。',
+    wrong: '{{where}}里的“{{typed}}”不符合任务要求。',
+    obstacle: '运行“{{command}}”之后，再按任务步骤操作已无法达到目标。',
+    clickObstacle: '你在页面上操作之后，再按任务步骤做已无法达到目标。',
   },
   character: { digit: '数字 {{character}}', capital: '大写字母 {{character}}', small: '小写字母 {{character}}' },
   state: {
@@ -61,7 +61,7 @@ export default {
     encoded: '{{value}}（base64 编码）',
     runsWith: 'Pod {{name}} 当前生效的 {{field}} 是 {{value}}。',
     podAddress:
-      '在 {{kind}} {{name}} 里，{{field}} 写的是某个 Pod 的地址 {{value}}。Pod 一换，地址就变了，调用随即失败。请改用 Service 的名字。',
+      '在 {{kind}} {{name}} 里，{{field}} 写的是某个 Pod 的地址 {{value}}。Pod 一换，地址就变了，调用随即失败。请改用 Service 名称。',
   },
   field: {
     image: '镜像',

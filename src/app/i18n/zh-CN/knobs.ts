@@ -6,7 +6,7 @@ export default {
   none: '无',
   colon: '：',
   suggestions: '也可以试试',
-  notAllowed: '这个值无法运行。请以英文字母、数字或斜杠开头，中间不加空格，其他符号只能用 . - _ :',
+  notAllowed: '无法使用这个值。请以英文字母、数字或斜杠开头，中间不加空格，其他符号只能用 . - _ :',
   turn: '轮到你了：',
   turnMet: '做到了：',
   goalOpen: '你的目标',
@@ -15,5 +15,5 @@ export default {
   sameResult: '结果和这次一样。',
   metGoal: '那一次达到了目标。',
   missedGoal: '那一次没有达到目标。',
-  failed: '这组值没能运行：{{reason}}',
+  failed: '无法用这组值运行：{{reason}}',
 };

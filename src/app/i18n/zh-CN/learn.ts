@@ -22,7 +22,7 @@ export default {
     oneDue: '1 道题待复习',
     due: '{{number}} 道题待复习',
   },
-  corePath: '用 {{lessons}} 个主题搭好一个网站，从第一个 Pod 一直到开业之夜，大约需要三小时。你自己的集群会一直保留。',
+  corePath: '用 {{lessons}} 个主题搭好一个网站，从第一个 Pod 一直做到开业之夜，大约需要三小时。你自己的集群会一直保留。',
   coreCount: '核心路线：已完成 {{done}} / {{total}} 课',
   finishedCount: '已完成 {{done}} / {{total}} 课',
   aloneCount: '独立完成 {{done}} / {{total}} 课',

@@ -2,7 +2,7 @@ export default {
   balancer: {
     title: '负载均衡器',
     healthy: '{{count}}/3 健康',
-    hint: 'kubectl 和各节点只访问这一个地址。它每 2 秒检查一次各个 API 服务器，只把连接转给健康的实例。',
+    hint: 'kubectl 和各节点只访问这一个地址。负载均衡器每 2 秒检查一次各个 API 服务器，只把连接转给健康的实例。',
   },
   clients_one: '{{count}} 个客户端',
   clients_other: '{{count}} 个客户端',
@@ -17,10 +17,10 @@ export default {
   },
   roleHint: {
     serving: '所有 API 服务器同时工作，各有自己的 watch 缓存。',
-    unready: '进程在运行，但没有通过负载均衡器的健康检查。它要从 etcd 读到数据才能填好缓存。',
-    leader: '持有 Lease，每 2 秒续约一次，所有工作都由它完成。',
-    standby: '只读取 Lease，不做其他工作。Lease 过期后由它接替。',
-    raftLeader: '决定所有写入的顺序。3 个成员中有 2 个收到，写入才算成功。',
+    unready: '进程在运行，但没有通过负载均衡器的健康检查。该进程需要从 etcd 读到数据，才能填充缓存。',
+    leader: '持有 Lease，每 2 秒续约一次，并承担全部工作。',
+    standby: '只读取 Lease，不做其他工作。一旦 Lease 过期就接替领导者。',
+    raftLeader: '决定所有写入的顺序。3 个成员中有 2 个收到数据，写入才算成功。',
     follower: '保存一份完整的数据，并把写入转发给领导者。',
     candidate: '没有收到领导者的消息，正在请求投票。',
     stopped: '进程没有运行。',
@@ -30,6 +30,6 @@ export default {
     none: '无人持有',
     expired: '已过期',
     left: '如果不续约，Lease 还有多久过期',
-    hint: 'Lease 是记录谁是领导者的对象。领导者不再续约，它就会过期，由备用实例接替。',
+    hint: 'Lease 是记录谁是领导者的对象。领导者一旦停止续约，Lease 就会过期，备用实例随即接替。',
   },
 };

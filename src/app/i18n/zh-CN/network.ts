@@ -82,7 +82,7 @@ export default {
     except: '{{cidr}}（{{except}} 除外）',
     or: ' 或 ',
     noPod: '没有 Pod 带 {{selector}}',
-    noPods: '它的命名空间里没有 Pod',
+    noPods: '所在命名空间里没有 Pod',
     ignored: 'Flannel 不执行此策略',
   },
   rules: {
@@ -131,7 +131,7 @@ export default {
   hiddenHop: { title: '请求到此为止', text: '请求在这里中断了。这道练习就是要你找出原因。' },
   hop: {
     dns: { title: 'DNS：{{host}} 是 {{addresses}}', text: 'Pod 依次尝试各个搜索域，直到解析成功，得到 {{name}} 的地址。' },
-    dnsHeadless: { title: 'DNS 直接返回 Pod 的地址', text: '无头 Service 没有集群 IP。DNS 回答 {{addresses}}，由客户端自己选一个。' },
+    dnsHeadless: { title: 'DNS 直接返回 Pod 的地址', text: '无头 Service 没有集群 IP。DNS 返回 {{addresses}}，由客户端自己选一个。' },
     dnsAlias: {
       title: 'DNS：{{host}} 是 {{name}} 的别名',
       text: 'ExternalName Service 只是一条 CNAME 记录。客户端转而访问 {{name}}，地址是 {{addresses}}。',
@@ -142,11 +142,11 @@ export default {
     },
     dnsAliasUnknown: {
       title: '{{name}} 没有地址',
-      text: '{{host}} 是 {{name}} 的别名，而后者在这里没有地址。集群之外，Wheelhouse 只能解析 example.com 和 info.cern.ch。',
+      text: '{{host}} 是 {{name}} 的别名，而后者在这里没有地址。对于集群外的域名，Wheelhouse 只能解析 example.com 和 info.cern.ch。',
     },
     dnsBlocked: {
       title: 'NetworkPolicy 拦截了 DNS',
-      text: 'NetworkPolicy {{policy}} 丢弃了 DNS 查询，名字无法解析。请放行发往 DNS Pod 的 UDP 53 端口。',
+      text: 'NetworkPolicy {{policy}} 丢弃了 DNS 查询，名字无法解析。请放行发往 DNS Pod UDP 53 端口的流量。',
     },
     dnsSilent: { title: 'DNS 没有响应', text: '没有 DNS 服务器响应。请检查 kube-system 中的 CoreDNS Pod 和 kube-dns Service。' },
     leavePod: {
@@ -157,12 +157,12 @@ export default {
       title: '从 Pod 的 eth0 发出',
       text: '{{pod}} 的 eth0 是一根虚拟网线的一端，另一端是 {{node}} 上的 {{veth}}。节点直接路由，不经过网桥。',
     },
-    leaveHost: { title: '从节点自己的网络发出', text: '{{pod}} 使用 hostNetwork，所以地址就是 {{node}} 的地址，没有自己的虚拟网线。' },
+    leaveHost: { title: '从节点自己的网络发出', text: '{{pod}} 使用 hostNetwork，所以直接使用 {{node}} 的地址，没有自己的虚拟网线。' },
     balancer: { title: '负载均衡器选中 {{node}}', text: '云上的负载均衡器把数据包交给任意一个节点，不管该节点上有没有对应的 Pod。' },
     balancerLocal: { title: '负载均衡器选中 {{node}}', text: 'externalTrafficPolicy 为 Local 时，负载均衡器只选运行着就绪 Pod 的节点。' },
     balancerMissing: {
       title: '{{address}} 无法访问',
-      text: '没有运行中的节点或负载均衡器接收这个地址和端口。集群 IP 和 Pod IP 从外部访问不到。',
+      text: '没有运行中的节点或负载均衡器接收发往该地址和端口的流量。集群 IP 和 Pod IP 从外部访问不到。',
     },
     enterNode: { title: '到达 {{node}} 的 {{port}} 端口', text: '集群外的客户端连接的是节点自己的地址。' },
     ruleRandom: {
@@ -171,7 +171,7 @@ export default {
     },
     ruleRandomFirst: {
       title: 'Service {{service}}：{{count}} 选 1，此后不变',
-      text: '{{node}} 还没有这个客户端的记录，随机选中了 {{pod}}。由于会话亲和性，这个客户端之后的连接也会发往那里。',
+      text: '{{node}} 还没有这个客户端的记录，随机选中了 {{pod}}。由于会话亲和性，这个客户端之后的连接也会发往该 Pod。',
     },
     ruleOnly: { title: 'Service {{service}}：唯一端点，100%', text: '{{node}} 上的规则匹配到 Service 的地址，可用的端点只有 {{pod}}。' },
     ruleRoundRobin: {
@@ -184,7 +184,7 @@ export default {
     },
     ruleAffinity: {
       title: 'Service {{service}}：还是上次的 Pod',
-      text: '启用会话亲和性后，{{node}} 记住了客户端的地址，再次把它交给 {{pod}}。',
+      text: '启用会话亲和性后，{{node}} 记住了客户端的地址，再次把连接交给 {{pod}}。',
     },
     noEndpoints: {
       title: 'Service {{service}} 没有端点',
@@ -196,7 +196,7 @@ export default {
     },
     noLocalEndpoints: {
       title: '{{node}} 上没有端点',
-      text: 'Service {{service}} 的流量策略是 Local，而 {{node}} 上没有它的 Pod，数据包被丢弃。',
+      text: 'Service {{service}} 的流量策略是 Local，而 {{node}} 上没有对应的 Pod，数据包被丢弃。',
     },
     noRule: {
       title: '没有 Service {{service}} 的规则',
@@ -204,18 +204,18 @@ export default {
     },
     noServicePort: {
       title: 'Service {{service}} 没有 {{port}} 端口',
-      text: '规则只匹配 Service 列出的端口。应当连接它的 port，而不是 targetPort。',
+      text: '规则只匹配 Service 列出的端口。请连接 Service 的 port，而不是 targetPort。',
     },
-    noPing: { title: '集群 IP 不回应 ping', text: 'Service {{service}} 的地址是虚拟的，规则只转发它的端口。' },
+    noPing: { title: '集群 IP 不回应 ping', text: 'Service {{service}} 的地址是虚拟的，规则只转发发往其端口的流量。' },
     sourceDenied: {
       title: '源地址不在允许范围内',
       text: '{{address}} 不在 Service {{service}} 的 loadBalancerSourceRanges 之内，数据包被丢弃。',
     },
     proxyStopped: { title: 'kube-proxy 已停止', text: 'userspace 模式下流量由 kube-proxy 进程转发，而它在 {{node}} 上没有运行。' },
-    dnat: { title: '目的地址改为端点', text: '{{node}} 把目的地址改写为 {{pod}}（DNAT）。连接跟踪记下这次改写，以便在回包时还原。' },
+    dnat: { title: '目的地址改为端点', text: '{{node}} 把目的地址改写为 {{pod}} 的地址（DNAT）。连接跟踪记下这次改写，以便在回包时还原。' },
     dnatSnat: {
       title: '两个地址都被改写',
-      text: '目的地址改为 {{pod}}（DNAT），源地址改为 {{node}}（SNAT），让回包原路返回。因此 Pod 看不到客户端的地址。',
+      text: '目的地址改为 {{pod}} 的地址（DNAT），源地址改为 {{node}} 的地址（SNAT），让回包原路返回。因此 Pod 看不到客户端的地址。',
     },
     dnatLocal: {
       title: '只改写目的地址',
@@ -223,7 +223,7 @@ export default {
     },
     userspace: {
       title: 'kube-proxy 另建一条连接',
-      text: 'kube-proxy 进程接受连接，再自己连接 {{pod}}。这种模式已在 Kubernetes 1.26 中移除。',
+      text: 'kube-proxy 进程接受连接，再自行连接 {{pod}}。这种模式已在 Kubernetes 1.26 中移除。',
     },
     sameNode: { title: '留在 {{node}} 上', text: '目的地在同一个节点上，数据包不必经过节点之间的网络。' },
     route: { title: '路由到 {{node}}', text: '{{from}} 上有一条通往 {{node}} 的 Pod 网段的路由，数据包原样穿过网络。' },
@@ -236,15 +236,15 @@ export default {
     nodeDown: { title: '无法到达 {{node}}', text: '数据包离开了 {{from}}，但 {{node}} 已断电或网络不通。' },
     podGone: {
       title: '没有 Pod 使用 {{address}}',
-      text: '数据包发给了已不存在的 Pod。如果是 Service 选中了它，说明端点已过时：请检查 {{node}} 上的 kube-proxy 是否在运行。',
+      text: '数据包发给了已不存在的 Pod。如果该 Pod 是 Service 选中的，说明端点已过时：请检查 {{node}} 上的 kube-proxy 是否在运行。',
     },
     internet: { title: '发往互联网', text: '{{address}} 在集群之外。{{node}} 把源地址换成自己的地址，再从默认路由发出。' },
     noInternet: {
       title: '{{address}} 不在模拟范围内',
-      text: '数据包离开了集群。集群之外，Wheelhouse 只模拟 example.com 和 info.cern.ch 的 80 端口。',
+      text: '数据包离开了集群。在集群之外，Wheelhouse 只模拟 example.com 和 info.cern.ch 的 80 端口。',
     },
     apiserver: { title: '发往 API 服务器', text: '{{address}} 是 API 服务器，它运行在 Pod 网络之外。' },
-    policyNone: { title: '没有 NetworkPolicy 生效', text: '没有策略选中 {{pod}}，所以它接受来自任何地方的连接。' },
+    policyNone: { title: '没有 NetworkPolicy 生效', text: '没有策略选中 {{pod}}，所以该 Pod 接受来自任何地方的连接。' },
     policyAllowed: { title: '{{policy}} 放行', text: 'NetworkPolicy {{policy}} 有一条规则匹配这个连接。只要有一条规则匹配就放行。' },
     policyIgnored: {
       title: 'Flannel 忽略 NetworkPolicy',
@@ -252,11 +252,11 @@ export default {
     },
     ingressDenied: {
       title: '被 NetworkPolicy {{policy}} 拦截',
-      text: '{{policy}} 选中了 {{pod}}，却没有入站规则允许这个客户端和端口。数据包被丢弃，客户端只能等到超时。',
+      text: '{{policy}} 选中了 {{pod}}，却没有入站规则允许这个客户端访问该端口。数据包被丢弃，客户端只能等到超时。',
     },
     egressDenied: {
       title: '被 NetworkPolicy {{policy}} 拦截',
-      text: '{{policy}} 选中了客户端 {{pod}}，却没有出站规则允许这个目的地。数据包没能离开节点。',
+      text: '{{policy}} 选中了客户端 {{pod}}，却没有出站规则允许访问这个目的地。数据包没能离开节点。',
     },
     port: { title: '送达 {{port}} 端口', text: '数据包到达 {{pod}} 的 {{port}} 端口。' },
     targetPort: {
@@ -280,15 +280,18 @@ export default {
     },
     proxyNoRule: {
       title: '没有匹配的 {{kind}} 规则：404',
-      text: '没有规则对应主机名和路径 {{request}}，代理自己返回 404。请检查 Host 请求头。',
+      text: '没有规则匹配主机名和路径 {{request}}，代理直接返回 404。请检查 Host 请求头。',
     },
-    proxyNoEndpoints: { title: '后端没有 Pod：503', text: '规则 {{rule}} 匹配，但后端 {{backend}} 没有就绪的端点，代理自己返回 503。' },
-    proxyAnswered: { title: '代理自己返回 {{status}}', text: '代理对 {{request}} 返回状态码 {{status}}，没有向后转发。' },
+    proxyNoEndpoints: {
+      title: '后端没有 Pod：503',
+      text: '请求匹配到规则 {{rule}}，但后端 {{backend}} 没有就绪的端点，代理直接返回 503。',
+    },
+    proxyAnswered: { title: '代理直接返回 {{status}}', text: '代理对 {{request}} 返回状态码 {{status}}，没有转发给后端。' },
     proxyForward: { title: '代理新建一条连接', text: '{{pod}} 用自己的连接转发请求，所以源地址变成了代理的地址。' },
     reply: { title: '回包返回', text: '{{pod}} 向客户端的地址回复，回包原路返回。' },
     replyTranslated: {
       title: '回包的地址被还原',
-      text: '{{pod}} 向 {{address}} 回复。{{node}} 还原最初的地址，所以客户端收到的回复正来自它所访问的地址。',
+      text: '{{pod}} 向 {{address}} 回复。{{node}} 还原最初的地址，所以在客户端看来，回复正是来自它访问的地址。',
     },
     standInCall: { title: '替身调用下一层', text: '为了响应这个请求，{{pod}} 按配置里的地址另建了一条连接。' },
     replyAfterCalls: { title: '回包返回', text: '各个调用结束后，{{pod}} 生成响应，通过第一条连接发回。' },

@@ -26,7 +26,7 @@ export default {
     wrong: '不对。',
     happens: '实际结果：',
     because: '原因：',
-    seenBefore: '这道题你已经做过，等它在“复习”里到期后再答才算数。',
+    seenBefore: '这道题你已经做过，要等“复习”中再次出现时作答才算数。',
     inReview: '以下内容会出现在“学习”的“复习”中：',
     openCase: '做出预测并说出理由',
     openTask: '不看提示完成任务',
@@ -38,5 +38,5 @@ export default {
   next: '接下来：',
   coreDone: '核心路线已经全部完成，其余都是进阶主题。',
   opening: '正在打开…',
-  notLoaded: '这篇图解没能下载。请检查网络，然后再试一次。',
+  notLoaded: '未能下载这篇图解。请检查网络后重试。',
 };

@@ -14,7 +14,7 @@ export default {
     NotReady: '正在运行，但并非所有容器都已就绪',
     Succeeded: '所有容器均以退出码 0 结束',
     Failed: '有容器异常退出，或无法启动',
-    Terminating: '已收到停止请求，等待节点确认它已停止',
+    Terminating: '已收到停止请求，等待节点确认 Pod 已停止',
     Unknown: '所在节点已停止上报状态',
   },
 };

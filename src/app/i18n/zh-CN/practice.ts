@@ -20,7 +20,7 @@ export default {
   marking: '已检查 {{done}} / {{total}} 题',
   score: '共 {{total}} 题，你做对了 {{solved}} 题',
   verdict: { solved: '做对了', missed: '做了，但不对', untried: '未作答', skipped: '未打开', unverified: '无法核实' },
-  unverified: '重放失败，或与你当时看到的不同。请打开你的作答查看。',
+  unverified: '重放失败，或结果与你当时看到的不同。请打开作答记录核对。',
   unmet: '未满足：',
   cause: '原因：',
   planted: '预设的故障：',

@@ -6,7 +6,7 @@ export default {
   etcd: 'etcd 的成员',
   clusters: '集群',
   shapes: { single: '单个集群', federation: '联邦' },
-  shapesHint: { single: '一个控制平面和它的节点。', federation: '一个联邦控制平面（Karmada），加上位于不同可用区的三个成员集群。' },
+  shapesHint: { single: '一个控制平面及其节点。', federation: '一个联邦控制平面（Karmada），加上位于不同可用区的三个成员集群。' },
   machines: '控制平面机器',
   machinesHint: { one: '最容易看懂。', three: '高可用：坏掉一台仍能工作。' },
   podNetwork: 'Pod 网络',

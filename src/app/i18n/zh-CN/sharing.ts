@@ -1,9 +1,9 @@
 export default {
   files: {
     manifests: '包含项目的清单（{{total}} 个文件）',
-    manifestsExplain: '它们会在编辑器中打开，Secret 也不例外。不论是否勾选，链接里都有你应用过的内容，以及用于识别调用的行。',
+    manifestsExplain: '这些文件会在编辑器中打开，Secret 也不例外。不论是否勾选，链接里都有你应用过的内容，以及用于识别调用的行。',
     source: '包含源代码和配置（{{total}} 个文件）',
-    sourceExplain: '其中可能有密码。不包含的话，读取过它们的命令在重放时可能得到不同的结果。构建总会带上 Dockerfile。',
+    sourceExplain: '其中可能有密码。如果不包含，读取过这些文件的命令在重放时可能得到不同的结果。构建所用的 Dockerfile 始终会包含在内。',
   },
   oneFile: {
     title: '把 Wheelhouse 打包成一个文件',
@@ -19,25 +19,25 @@ export default {
     packing: '正在打包 Wheelhouse',
     saved: '已保存。',
     notRead: '没能下载 {{path}}。请检查网络，刷新页面后再试。',
-    notBuilt: '开发服务器上没有可供打包的构建产物。请运行 npm run build 和 npm run preview，在那里保存。',
-    tooLarge: '当前内容太大，无法一起打包。请把它单独下载为文件。',
+    notBuilt: '开发服务器上没有可供打包的构建产物。请运行 npm run build 和 npm run preview，再到预览页面中保存。',
+    tooLarge: '当前内容太大，无法一起打包。请单独下载为文件。',
   },
   linkFile: {
     title: '分享此刻的集群',
-    explain: '指向你本机磁盘的链接，别人打不开。请改发一个小文件，对方把它拖进 Wheelhouse 就能打开。',
+    explain: '链接指向你的本机磁盘，别人无法打开。请改发一个小文件，对方把它拖进 Wheelhouse 就能打开。',
     save: '保存为小文件',
     saved: '已保存。对方把这个文件拖进 Wheelhouse 就能打开。',
     damaged: '{{name}} 已损坏，请让对方重新发一份。',
-    newer: '{{name}} 是新版 Wheelhouse 保存的，请用新版打开。',
+    newer: '{{name}} 是用新版 Wheelhouse 保存的，请用新版打开。',
   },
   pictures: {
     leftOut: '图片会让链接过长，所以链接里不含图片。保存为文件可以带上全部图片。',
-    long: '含图片的链接长达 {{total}} 个字符，有些聊天和邮件软件会把它截断。发文件更稳妥。',
+    long: '含图片的链接长达 {{total}} 个字符，有些聊天和邮件软件会截断长链接。发文件更稳妥。',
     save: '保存为文件',
   },
   embed: {
     title: '嵌入幻灯片或课程网页',
-    explain: '嵌入后显示此刻的这个视图，带有解说和播放控件，不会保存任何内容。',
+    explain: '嵌入后显示这个视图此刻的状态，带有解说和播放控件，不会保存任何内容。',
     also: '同时显示',
     panel: { tabs: '其他视图', editor: '编辑器', terminal: '终端' },
     snippet: 'HTML 代码',
@@ -56,7 +56,7 @@ export default {
     saved: '已保存 {{name}}',
     failed: '未能保存：{{reason}}',
     noView: '视图不在屏幕上。',
-    noEncoder: '浏览器在这里无法编码视频。请用较新的浏览器，通过 https 或 localhost 打开页面。',
+    noEncoder: '当前浏览器环境无法编码视频。请用较新的浏览器，通过 https 或 localhost 打开页面。',
     noSteps: '这个章节没有可显示的步骤。',
   },
 };

@@ -20,7 +20,7 @@ export default {
     restart: '撤销：重做本任务',
     other: '撤销上一次更改',
     done: '已回到上一次更改之前',
-    reopened: '你撤销的正是完成任务 {{task}} 的那次更改，所以课程回到了这个任务。',
+    reopened: '你撤销了完成任务 {{task}} 时所做的更改，所以课程回到了这个任务。',
   },
   share: {
     label: '分享',
@@ -32,9 +32,9 @@ export default {
     tooLong: '此集群的链接长 {{count}} 个字符。有些聊天软件会截断长链接，用文件更稳妥。',
     sheet: {
       title: '分享这份操作说明',
-      explain: '操作说明、它的文件和集群设置都写在链接里，服务器上不保存任何内容。',
+      explain: '操作说明、相关文件和集群设置都写在链接里，服务器上不保存任何内容。',
       fromStartExplain: '适合发给全班。打开时还没有运行任何命令。',
-      whereIAmExplain: '打开时带有你已经运行过的命令。',
+      whereIAmExplain: '打开后会保留你已运行的命令。',
     },
     lesson: {
       title: '分享这节课',
@@ -78,7 +78,7 @@ export default {
   ask: '搜索 Kubernetes 问题',
   explained: '图解',
   seeExplained: '打开图解',
-  browser: { open: '在浏览器中打开', noAddress: '这个对象还没有地址，浏览器无法打开它。' },
+  browser: { open: '在浏览器中打开', noAddress: '这个对象还没有地址，无法在浏览器中打开。' },
   panels: {
     lesson: '课程',
     seat: '你的角色',

@@ -1,6 +1,6 @@
 export default {
   label: 'PVC、卷和磁盘',
-  idea: '每块磁盘都画在能使用它的节点下方。',
+  idea: '每块磁盘都画在可使用该磁盘的节点下方。',
   moreNodes_other: '另有 {{count}} 个节点未显示。',
   moreRows_other: '另有 {{count}} 个 PVC 或卷。用 kubectl get pvc,pv -A 可列出全部。',
   morePods_other: '另有 {{count}} 个 Pod 使用这个 PVC。',
@@ -16,9 +16,9 @@ export default {
   podVolume: { emptyDir: '随 Pod 一起删除', hostPath: '留在节点上' },
   node: {
     taint: '标记为 out-of-service',
-    taintHint: '添加 out-of-service 污点，表示你确认机器已断电。它的 Pod 会被删除，磁盘随即解除挂接。',
+    taintHint: '添加 out-of-service 污点，表示你确认机器已断电。该节点上的 Pod 会被删除，磁盘随即解除挂接。',
     untaint: '去掉 out-of-service 污点',
-    untaintHint: '节点恢复后，Pod 可以重新在上面运行。',
+    untaintHint: '节点恢复后，Pod 可以重新在该节点上运行。',
   },
   class: { provisions: '为每个 PVC 创建卷', byHand: '不会自动创建卷', waitsForPod: '等到有 Pod 使用时才绑定', bindsAtOnce: '立即绑定 PVC' },
   pvc: { kind: 'PVC', class: 'StorageClass {{name}}', asks: '申领 {{size}}', delete: '删除 PVC {{name}}' },
@@ -39,7 +39,7 @@ export default {
   disk: {
     free: '空闲磁盘，尚未创建持久卷',
     none: '还没有卷。',
-    waitsForPod: '还没有卷。多数 StorageClass 要等 Pod 用到时才创建。',
+    waitsForPod: '还没有卷。多数 StorageClass 要等 Pod 用到时才创建卷。',
     lost: '这个 PVC 的卷已不存在。',
     empty: '没有文件',
     moreFiles_other: '另有 {{count}} 个文件',

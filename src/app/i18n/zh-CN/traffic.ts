@@ -13,8 +13,8 @@ export default {
   },
   failure: { refused: '连接被拒绝', timeout: '连接超时', unresolved: '域名不存在', noAddress: '还没有地址' },
   pod: {
-    share: '分到最近请求的 {{percent}}%',
-    failing: '分到最近请求的 {{percent}}%，其中有失败',
+    share: '最近分到 {{percent}}% 的请求',
+    failing: '最近分到 {{percent}}% 的请求，部分请求失败',
     cpu: 'CPU 用量 {{used}}m',
     cpuOfRequest: 'CPU 用量 {{used}}m，请求值为 {{request}}m',
   },
@@ -27,7 +27,7 @@ export default {
     min: '已到下限 {{replicas}}',
     max: '已到上限 {{replicas}}',
     stabilizing: '距缩容',
-    stabilizingHint: '在稳定窗口内，自动扩缩器采用最近最高的建议值，以防负载再次升高。',
+    stabilizingHint: '在稳定窗口内，自动扩缩器采用近期的最高建议值，以防负载再次升高。',
   },
   chart: {
     title: '请求',
@@ -60,7 +60,7 @@ export default {
       b: '有就绪探针',
     },
     replicas: { name: '副本数', about: '注意每个 Pod 的 CPU 和请求延迟。', a: '一个副本', b: '三个副本' },
-    proxy: { name: 'kube-proxy 模式', about: '注意每个 Pod 分到的比例。', a: 'iptables：随机', b: 'IPVS：轮询' },
+    proxy: { name: 'kube-proxy 模式', about: '注意每个 Pod 分到的请求比例。', a: 'iptables：随机', b: 'IPVS：轮询' },
     own: { name: '自己写命令', about: '不写命令的一边保持原样运行。', a: '方案 A', b: '方案 B' },
   },
 } as const;

@@ -13,7 +13,7 @@ export default {
   stopped: '已停止，{{total}} 项中完成了 {{done}} 项。',
   interrupted: '模拟中断了，{{total}} 项中完成了 {{done}} 项。请重新模拟。',
   outdated: '这轮模拟之后，集群已经变了。',
-  unapplied: '{{file}} 的修改还没有应用，模拟时不会用到它们。',
+  unapplied: '{{file}} 的修改还没有应用，模拟时不会包含这些修改。',
   assumptionsChanged: '这轮模拟之后，假设已经变了。',
   count: '{{number}} 项{{result}}',
   legend: { answered: '访问成功', failed: '访问失败', failure: '故障开始' },
@@ -33,19 +33,19 @@ export default {
     label: '观看：{{title}}',
     title: '模拟故障：{{title}}',
     copy: '这是集群的副本，加上了模拟的访客和各项假设。你自己的集群不受影响。',
-    cordoned: '副本里先封锁了 {{node}}：新 Pod 可能落到任何节点，这里特意让它换一个节点。',
+    cordoned: '集群副本里先封锁了 {{node}}：新 Pod 可能落到任何节点，这里特意让它换到其他节点。',
     visits: '{{total}} 次访问，{{failed}} 次失败',
     back: '返回模拟结果',
   },
   cure: {
-    checking: '正在副本里尝试一种改法…',
-    rejected: '常见的改法已在副本里试过，但没有效果，或者会加重其他故障，所以不推荐。',
+    checking: '正在集群副本里尝试一种改法…',
+    rejected: '常见的改法已在集群副本里试过，但没有效果，或者会加重其他故障，所以不推荐。',
     unchecked: '请重新模拟，之后才能尝试改法。',
     remains: '仍未解决：{{cause}}。',
     before: '现在',
     after: '修改之后（已在副本里试过）',
     change: '修改内容',
-    changed: '文件已改好。请应用它，再重新模拟。',
+    changed: '文件已改好。请先应用文件，再重新模拟。',
     changedChart: 'values 文件已改好。请升级 Release，再重新模拟。',
     byHand: 'Wheelhouse 无法直接修改你的文件，比如这个对象是由模板生成的，或者你刚改过同一个字段。请自己动手修改。',
     notInPlace: 'Kubernetes 无法原地完成这个修改。',
@@ -68,7 +68,7 @@ export default {
   },
   caveat: {
     severalPods: '前提是 {{workload}} 自己不保存会话或文件，也不运行定时任务。Wheelhouse 无法确认这一点。',
-    otherNode: '前提是 {{workload}} 不依赖这个节点独有的东西，比如在本地构建的镜像。',
+    otherNode: '前提是 {{workload}} 不依赖这个节点独有的内容，比如在本地构建的镜像。',
     emptyClaim: '新的 PVC 一开始是空的。在真实集群上，请先导出数据，改完再导入。',
     emptyMount: '现有数据不会被复制到卷里。在真实集群上，请先导出数据，改完再导入。',
   },
@@ -77,10 +77,10 @@ export default {
     ownHook: '你的 preStop 回调不会在这里真正运行，也不会被改动。如果回调里没有等待，请在开头加上 sleep 5。',
     loadGenerator: '{{workload}} 看起来是压测程序，增加 Pod 只会加大压力，所以不提供改法。',
     onePerNode:
-      '反亲和性或主机端口使每个节点只能运行它的一个 Pod，所以不提供改法。多一个 Pod，真实集群里就得多一个空闲节点，否则更新会卡住。',
-    ownPlacement: '你写的调度规则可能另有用意，所以不提供改法。如果没有，请自己放宽它们。',
+      '受反亲和性或主机端口限制，每个节点只能运行该应用的一个 Pod，所以不提供改法。多一个 Pod，真实集群里就得多一个空闲节点，否则更新会卡住。',
+    ownPlacement: '你写的调度规则可能另有用意，所以不提供改法。如果并非有意，请自行放宽规则。',
     ownVolume: '你的卷不会被改动。有多个节点时，请把数据迁到由 StorageClass 提供的 PVC 里。',
-    ownRestartPolicy: 'Deployment 无法保留这个 Pod 的 restartPolicy。需要一直运行就改用 Deployment，否则请用 Job。',
+    ownRestartPolicy: 'Deployment 无法保留这个 Pod 的 restartPolicy。如果 Pod 需要一直运行，请改用 Deployment，否则请用 Job。',
   },
   evidence: {
     database: '它运行着数据库',
@@ -92,9 +92,9 @@ export default {
     recreate: '它的更新策略是 Recreate',
   },
   unchecked: {
-    pod: '没有检查 {{workload}} 的数据（{{evidence}}）。它没有能长期保留的卷，Pod 里的数据会随 Pod 一起丢失。',
+    pod: '没有检查 {{workload}} 的数据（{{evidence}}）。该应用没有能长期保留的卷，Pod 里的数据会随 Pod 一起丢失。',
     node: '没有检查 {{workload}} 的数据。数据在 hostPath 里，Pod 换到其他节点后就看不到这些文件了。',
-    claim: '没有检查 {{workload}} 的数据。它有能长期保留的卷，但 Wheelhouse 不知道程序把数据写在哪里。',
+    claim: '没有检查 {{workload}} 的数据。该应用有能长期保留的卷，但 Wheelhouse 不知道程序把数据写在哪里。',
   },
   group: { unavoidable: '修改清单也无法避免的损失', unharmed: '不受影响' },
   edit: {
@@ -158,7 +158,7 @@ export default {
     rate: '每秒 {{rate}} 次访问。',
     scaled: '新 Pod 加入后，最后 {{duration}}的访问全部成功。',
     allAnswered: '{{total}} 次访问全部成功。',
-    unvisited: '一个访客访问不到的工作负载中断了 {{duration}}。',
+    unvisited: '有一个不接收访客流量的工作负载中断了 {{duration}}。',
     records: '{{workload}} 中的记录：之前 {{before}} 条，之后 {{after}} 条。',
     stuck: '模拟结束时仍未恢复。',
   },
@@ -182,8 +182,8 @@ export default {
     dataNotKept: {
       label: '{{workload}} 的数据不在 PVC 里',
       container: '{{workload}} 把 {{directory}} 写在容器内部，新容器里没有这些文件。',
-      emptyDir: '{{workload}} 把 {{directory}} 放在 emptyDir 里，它会随 Pod 一起删除。',
-      ephemeral: '{{workload}} 把 {{directory}} 放在临时卷里，它会随 Pod 一起删除。',
+      emptyDir: '{{workload}} 把 {{directory}} 放在 emptyDir 里，这个卷会随 Pod 一起删除。',
+      ephemeral: '{{workload}} 把 {{directory}} 放在临时卷里，这个卷会随 Pod 一起删除。',
     },
     dataMount: { label: '{{workload}} 的卷挂错了位置', sentence: '{{workload}} 把数据写到 {{directory}}，卷却挂载在 {{path}}。' },
     dataOnNode: {
@@ -205,18 +205,21 @@ export default {
     },
     noReadinessProbe: {
       label: '{{workload}} 没有就绪探针',
-      sentence: '{{workload}} 没有就绪探针，程序启动需要 {{startSeconds}} 秒，新 Pod 在这期间就收到了访问。',
+      sentence: '{{workload}} 没有就绪探针，程序启动需要 {{startSeconds}} 秒，而新 Pod 在这期间就收到了请求。',
     },
-    noGracefulStop: { label: '{{workload}} 退出得太早', sentence: '{{workload}} 的 Pod 立刻退出了，而代理还在把访问转发给它。' },
+    noGracefulStop: { label: '{{workload}} 退出得太早', sentence: '{{workload}} 的 Pod 立刻退出了，而代理还在向该 Pod 转发请求。' },
     killedWhileStarting: {
       label: '{{workload}} 启动时被探针杀死',
       sentence: '{{workload}} 启动需要 {{startSeconds}} 秒，探针却等不了这么久，容器因此被重启。',
     },
     stopsAllPods: { label: '{{workload}} 先停止了所有 Pod', sentence: '{{workload}} 的更新策略在新 Pod 就绪之前就停止了所有旧 Pod。' },
-    diskHeld: { label: '{{workload}} 的旧 Pod 占着磁盘', sentence: '{{workload}} 的新 Pod 在等磁盘，旧 Pod 却要等新 Pod 就绪才会释放它。' },
+    diskHeld: {
+      label: '{{workload}} 的旧 Pod 占着磁盘',
+      sentence: '{{workload}} 的新 Pod 在等磁盘，旧 Pod 却要等新 Pod 就绪才会释放磁盘。',
+    },
     lockHeld: {
       label: '{{workload}} 的旧 Pod 占着锁',
-      sentence: '滚动更新在同一份文件上启动了第二个 {{workload}}，文件已被旧 Pod 锁定，所以它启动失败。',
+      sentence: '滚动更新启动了第二个 {{workload}}，但共用的文件已被旧 Pod 锁定，新 Pod 因此启动失败。',
     },
     replicasTogether: {
       label: '{{workload}} 的 Pod 都在这个节点上',
@@ -224,22 +227,22 @@ export default {
     },
     budgetBlocks: {
       label: '干扰预算 {{budget}} 不允许任何驱逐',
-      sentence: 'PodDisruptionBudget {{budget}} 不允许驱逐 {{workload}} 的任何 Pod，腾空永远无法完成。',
+      sentence: 'PodDisruptionBudget {{budget}} 不允许驱逐 {{workload}} 的任何 Pod，腾空操作永远无法完成。',
     },
     tiedToNode: { label: '{{workload}} 离不开 {{node}}', sentence: '{{workload}} 只能在 {{node}} 上运行，新 Pod 只好等这个节点恢复。' },
     noRoom: { label: '其他节点放不下 {{workload}}', sentence: '其他节点都满足不了 {{workload}} 的资源请求，新 Pod 一直处于 Pending。' },
     statefulSetStuck: {
       label: '{{workload}} 在等失联的 Pod',
-      sentence: 'StatefulSet {{workload}} 要确认旧 Pod 已经消失才会替换它，而失联的节点无法确认。',
+      sentence: 'StatefulSet {{workload}} 要确认旧 Pod 已经消失才会创建新 Pod，而失联的节点无法确认。',
     },
     diskStuck: { label: '{{workload}} 的磁盘没有释放', sentence: '{{workload}} 的磁盘仍挂接在失联的节点上，新 Pod 无法挂载。' },
     nodeUnnoticed: {
       label: '节点失联要过一会儿才会被发现',
-      sentence: '节点被标记为 NotReady 之前，它上面的 Pod 仍会分到访问，任何集群都会因此损失一些访问。',
+      sentence: '节点被标记为 NotReady 之前，该节点上的 Pod 仍会分到请求，任何集群都会因此损失一些访问。',
     },
     addOnDown: {
       label: '插件 {{workload}} 在这个节点上',
-      sentence: '访问要经过插件 {{workload}}，而它唯一的 Pod 就在这个节点上。这与你的文件无关。',
+      sentence: '访问要经过插件 {{workload}}，而该插件唯一的 Pod 就在这个节点上。这与你的文件无关。',
     },
     noAutoscaler: {
       label: '{{workload}} 不会自动扩容',
@@ -247,7 +250,7 @@ export default {
     },
     autoscalerWithoutRequests: {
       label: '{{workload}} 没有 CPU 请求值',
-      sentence: '自动扩缩器 {{autoscaler}} 按请求值计算 CPU 利用率，{{workload}} 没有请求值，所以从不扩容。',
+      sentence: '自动扩缩器 {{autoscaler}} 按请求值计算 CPU 利用率，{{workload}} 没有请求值，所以始终不会扩容。',
     },
     autoscalerAtMax: {
       label: '{{workload}} 已到副本数上限',

@@ -2,8 +2,8 @@ export default {
   failed: '操作未能完成：{{reason}}',
   clusters: {
     title: '我的集群',
-    explain: '都保存在这个浏览器里。打开链接、开始课程或重置时都会新建集群，不会覆盖已有的。',
-    explainOnDisk: '集群保存在浏览器里，不在这个文件里。移动或重命名文件后，它们可能会丢失，请先下载要保留的集群。',
+    explain: '集群都保存在这个浏览器里。打开链接、开始课程或重置时都会新建集群，不会覆盖已有集群。',
+    explainOnDisk: '集群保存在浏览器里，不在这个文件里。移动或重命名文件后，集群可能会丢失，请先下载要保留的集群。',
     none: '还没有保存的集群。改动当前集群后，它就会出现在这里。',
     lessons: '课程',
     numbered: '集群 {{number}}',
@@ -56,7 +56,7 @@ export default {
     download: '下载此文件',
     downloadAll: '下载全部文件',
     downloadSession: '下载集群',
-    sessionHint: '集群文件包含这个集群、它的历史，以及编辑器里的全部文件。',
+    sessionHint: '集群文件包含这个集群及其历史，以及编辑器里的全部文件。',
     conflict: '{{name}} 在另一个标签页里也被修改了，另一份已保留为 {{copy}}。',
   },
   open: {

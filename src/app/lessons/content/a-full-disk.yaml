@@ -43,7 +43,7 @@ setup:
 tasks:
   - ask:
       en: 'This pod keeps files in an emptyDir on its node’s disk: 100 GiB shared by all pods there. Fill most of it, for example by running `fallocate -l 90G /cache/big` in `deploy/cache`. Then watch its node.'
-      zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是所在节点的磁盘上：磁盘共 100 GiB，由节点上的所有 Pod 共用。把磁盘几乎占满，比如在 `deploy/cache` 里运行 `fallocate -l 90G /cache/big`，然后留意它的节点。
+      zh-CN: 这个 Pod 把文件放在 emptyDir 里，也就是所在节点的磁盘上：磁盘共 100 GiB，由节点上的所有 Pod 共用。把磁盘几乎占满，比如在 `deploy/cache` 里运行 `fallocate -l 90G /cache/big`，然后留意 Pod 所在的节点。
     hints:
       - text:
           en: '`exec` runs a command in a pod. `fallocate` creates a file of the given size.'
@@ -67,7 +67,7 @@ tasks:
           - run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
     learned:
       en: First the kubelet looked for dead containers and unused images to remove. That freed too little, so it evicted the pod using the most disk space, which deleted its files. `kubectl get events` shows the attempt and the eviction.
-      zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。腾出的空间不够，于是它驱逐了占用磁盘最多的 Pod，文件也随之删除。`kubectl get events` 里能看到这次尝试和驱逐。
+      zh-CN: kubelet 先查找可以清理的已结束容器和无用镜像。由于腾出的空间不够，它又驱逐了占用磁盘最多的 Pod，文件也随之删除。`kubectl get events` 里能看到清理和驱逐的记录。
 
   - ask:
       en: The disk has free space again, but a taint still keeps new pods off that node. Find the taint, and enter its key.
@@ -92,7 +92,7 @@ tasks:
       run: kubectl get nodes -o 'jsonpath={.items[*].spec.taints[*].key}'
     learned:
       en: The kubelet clears DiskPressure only after five minutes without pressure, and then the taint is removed. Otherwise pods would arrive, fill the disk and be evicted over and over.
-      zh-CN: 连续五分钟空间充足，kubelet 才撤回 DiskPressure，污点也随之消失。否则 Pod 会一次次进来、写满磁盘、再被驱逐。
+      zh-CN: 连续五分钟空间充足，kubelet 才撤回 DiskPressure，污点也随之消失。否则 Pod 会一次次调度过来、写满磁盘、再被驱逐。
 
   - ask:
       en: One pod should not put a whole node at risk. In `cache.yaml`, give the `emptyDir` a `sizeLimit` of `1Gi`, and apply the file.
@@ -106,7 +106,7 @@ tasks:
           zh-CN: '写成 `emptyDir: {sizeLimit: 1Gi}`。'
     wanted:
       en: 'One running pod, whose `emptyDir` has `sizeLimit: 1Gi`.'
-      zh-CN: '一个运行中的 Pod，它的 `emptyDir` 带有 `sizeLimit: 1Gi`。'
+      zh-CN: 'Pod 正在运行，且其 `emptyDir` 带有 `sizeLimit: 1Gi`。'
     clues:
       objects: { kind: deployment, name: cache, where: { 'spec.template.spec.volumes[*].emptyDir.sizeLimit': { quantity: 1Gi } } }
     goal:
@@ -148,7 +148,7 @@ tasks:
               zh-CN: 写入成功，此外什么也不发生
             because:
               en: The kubelet enforces this limit even when the node has room.
-              zh-CN: 即使节点还有空间，kubelet 也会执行这个限制。
+              zh-CN: 即使节点还有空间，这个限制也照样生效。
         experiment:
           actions:
             - run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
@@ -174,12 +174,12 @@ tasks:
       run: kubectl exec deploy/cache -- fallocate -l 2G /cache/big
     learned:
       en: The write itself succeeded; the kubelet measured the volume a moment later and evicted the pod. With a limit, it does not wait until the whole node is short of disk space.
-      zh-CN: 写入本身成功了；kubelet 随后测量了卷的大小，驱逐了这个 Pod。有了限制，它就不必等到整个节点磁盘告急才动手。
+      zh-CN: 写入本身成功了；kubelet 随后测量了卷的大小，驱逐了这个 Pod。有了限制，kubelet 就不必等到整个节点磁盘告急才动手。
 
 debrief:
   en: When a node’s disk runs low, its kubelet evicts pods, and a taint keeps new ones away. A `sizeLimit` has the one pod evicted long before the node is in trouble.
   zh-CN: 节点磁盘告急时，kubelet 会驱逐 Pod，污点则挡住新来的 Pod。设置了 `sizeLimit`，超量的那个 Pod 就会先被驱逐，不至于连累节点。
 ability:
   en: Tell why a node evicts pods, and cap the disk space of one pod.
-  zh-CN: 判断节点为什么驱逐 Pod，并限制单个 Pod 占用的磁盘空间。
+  zh-CN: 判断节点驱逐 Pod 的原因，并限制单个 Pod 占用的磁盘空间。
 docs: /docs/concepts/scheduling-eviction/node-pressure-eviction/

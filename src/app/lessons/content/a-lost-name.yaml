@@ -254,7 +254,7 @@ tasks:
       run: kubectl logs customer --tail=3
     learned:
       en: '`bad address` means that wget could not resolve `shop` to an IP address. It never got as far as connecting.'
-      zh-CN: '`bad address` 的意思是 wget 无法把 `shop` 解析成 IP 地址。它还没走到建立连接那一步。'
+      zh-CN: '`bad address` 的意思是 wget 无法把 `shop` 解析成 IP 地址。请求还没走到建立连接那一步。'
 
   - ask:
       en: Look up the cluster IP of the Service `shop`, and request that address from the pod `customer`, with `wget -qO-`.
@@ -275,7 +275,7 @@ tasks:
               zh-CN: 失败，因为没有机器使用这个地址
             because:
               en: None has it, but every node’s rules rewrite it to a pod’s address. A request by name goes the same way.
-              zh-CN: 确实没有，但每个节点上的规则都会把它改写成 Pod 的地址。用名字访问，走的也是这条路。
+              zh-CN: 确实没有机器使用这个地址，但每个节点上的规则都会把它改写成 Pod 的地址。用名字访问，走的也是这条路。
           - text:
               en: The shop answers
               zh-CN: 网店正常响应
@@ -320,7 +320,7 @@ tasks:
     hints:
       - text:
           en: 'Read the `nameserver` line: `$ kubectl exec customer -- cat /etc/resolv.conf`'
-          zh-CN: 看 `nameserver` 那一行：`$ kubectl exec customer -- cat /etc/resolv.conf`
+          zh-CN: 查看 `nameserver` 那一行：`$ kubectl exec customer -- cat /etc/resolv.conf`
       - text:
           en: Find that address in `$ kubectl get services -A`
           zh-CN: 在 `$ kubectl get services -A` 的输出里找这个地址。
@@ -335,12 +335,12 @@ tasks:
 
   - ask:
       en: Follow this Service to its pods, in `kube-system`, and find out what is wrong with them. Correct `coredns.yaml` and apply it.
-      zh-CN: 顺着这个 Service 找到它在 `kube-system` 里的 Pod，查明它们出了什么问题。改好 `coredns.yaml` 并应用。
+      zh-CN: 顺着这个 Service 找到 `kube-system` 里的后端 Pod，查明出了什么问题。改好 `coredns.yaml` 并应用。
     view: { name: network, section: overview, system: true }
     hints:
       - text:
           en: '`$ kubectl get pods -n kube-system` shows them. A program that crashes usually says why in its log.'
-          zh-CN: '`$ kubectl get pods -n kube-system` 会列出它们。程序崩溃之前，通常会在日志里说明原因。'
+          zh-CN: '`$ kubectl get pods -n kube-system` 会列出这些 Pod。程序崩溃之前，通常会在日志里说明原因。'
       - text:
           en: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` names a word in the Corefile. It should be `forward`.'
           zh-CN: '`$ kubectl logs -n kube-system -l k8s-app=kube-dns` 会指出 Corefile 里写错的词，应改为 `forward`。'
@@ -358,12 +358,12 @@ tasks:
 
   - ask:
       en: A pod that has crashed often may restart soon, or only after minutes. Get CoreDNS running, most quickly by giving the Deployment `coredns` new pods, and watch the customer.
-      zh-CN: 多次崩溃的 Pod 也许很快重启，也许要等几分钟。让 CoreDNS 重新运行起来，最快的办法是给 Deployment `coredns` 换一批新 Pod。然后看看顾客。
+      zh-CN: 多次崩溃的 Pod 也许很快重启，也许要等几分钟。让 CoreDNS 重新运行起来，最快的办法是给 Deployment `coredns` 换一批新 Pod。然后看看顾客能否买到东西。
     view: { name: network, section: overview, system: true }
     hints:
       - text:
           en: A new pod has no back-off. Delete the old ones, or restart the rollout.
-          zh-CN: 新 Pod 不用等退避。可以删掉旧的，也可以触发一次滚动更新。
+          zh-CN: 新 Pod 不用等退避结束。可以删掉旧 Pod，也可以触发一次滚动更新。
       - text:
           en: Type `$ kubectl rollout restart deployment coredns -n kube-system`
           zh-CN: 输入 `$ kubectl rollout restart deployment coredns -n kube-system`
@@ -378,11 +378,11 @@ tasks:
       run: kubectl rollout restart deployment coredns -n kube-system
     learned:
       en: 'The customer is buying again, and needed no change. See the look-up work: `kubectl exec customer -- wget -qO- http://shop`'
-      zh-CN: 顾客什么都没改，就又能买到东西了。看看域名解析的过程：`kubectl exec customer -- wget -qO- http://shop`
+      zh-CN: 顾客这边没做任何改动，就又能买到东西了。看看域名解析的过程：`kubectl exec customer -- wget -qO- http://shop`
 
 debrief:
   en: If the address works and the name does not, the fault is in DNS. Follow the query from `resolv.conf` to the Service, its pods and their logs.
-  zh-CN: 用地址能访问，用名字却不行，问题就在 DNS。从 `resolv.conf` 开始，依次排查 Service、它的 Pod 和日志。
+  zh-CN: 用地址能访问，用名字却不行，问题就在 DNS。从 `resolv.conf` 开始，依次排查 Service、后端 Pod 及其日志。
 ability:
   en: Follow a failing DNS query to its cause.
   zh-CN: 顺着一次失败的 DNS 查询找到原因。

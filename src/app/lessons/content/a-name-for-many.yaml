@@ -56,7 +56,7 @@ setup:
 tasks:
   - ask:
       en: Three shop pods have the label `app=shop`. `service.yaml` gives them one name, but does not yet say which pods it means. Add `spec.selector`, with that label directly inside it, and apply the file.
-      zh-CN: 网店的三个 Pod 都带有标签 `app=shop`。`service.yaml` 要给它们起一个共同的名字，但还没写明是哪些 Pod。加上 `spec.selector`，在它下面直接写这个标签，然后应用。
+      zh-CN: 网店的三个 Pod 都带有标签 `app=shop`。`service.yaml` 要给它们起一个共同的名字，但还没写明是哪些 Pod。加上 `spec.selector`，在该字段下直接写这个标签，然后应用。
     hints:
       - text:
           en: A Service’s `selector` takes the labels directly, without `matchLabels`.
@@ -83,7 +83,7 @@ tasks:
 
   - ask:
       en: The pod `customer` wants to shop. From inside it, fetch `http://shop` with `wget -qO-`, which prints a page.
-      zh-CN: Pod `customer` 扮演顾客。在它里面用 `wget -qO-` 访问 `http://shop`，这条命令会把网页打印出来。
+      zh-CN: Pod `customer` 扮演顾客。在这个 Pod 里用 `wget -qO-` 访问 `http://shop`，这条命令会把网页打印出来。
     hints:
       - text:
           en: Run a command in a pod with `$ kubectl exec POD -- COMMAND`.
@@ -105,7 +105,7 @@ tasks:
       - actions: { run: 'kubectl exec customer -- wget -q0- http://shop' }
     learned:
       en: DNS resolved the name to the Service’s cluster IP, and the customer’s node forwarded the connection to one of the three pods. In the Network view, **Packet path** shows each hop, with the rule that it used.
-      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。网络视图里的**数据包路径**会画出每一跳，以及它用到的规则。
+      zh-CN: DNS 把名字解析为 Service 的集群 IP，顾客所在的节点再把连接转给三个 Pod 之一。网络视图里的**数据包路径**会画出每一跳，以及用到的规则。
 
   - ask:
       en: 'Close the shop for the night: scale the Deployment `shop` to zero. When its pods are gone, send the customer’s request again.'
@@ -127,7 +127,7 @@ tasks:
             right: true
             because:
               en: The Service has no pod to forward to, so the customer’s node refuses at once.
-              zh-CN: Service 后面没有 Pod 可以转发，顾客所在的节点于是立即拒绝。
+              zh-CN: Service 后面没有 Pod 可接收请求，所以顾客所在的节点会立即拒绝连接。
           - text:
               en: It is queued until a pod is back
               zh-CN: 排队等待，直到又有 Pod 可用
@@ -184,7 +184,7 @@ tasks:
           zh-CN: 按钮在 Service `shop` 的卡片上。
     wanted:
       en: At least two ready pods of `shop`, and visitors on its Service.
-      zh-CN: '`shop` 至少有两个就绪的 Pod，并且它的 Service 有访客流量。'
+      zh-CN: '`shop` 至少有两个就绪的 Pod，并且对应的 Service 有访客流量。'
     steps:
       - text:
           en: Get several pods of `shop` ready again
@@ -212,7 +212,7 @@ tasks:
 
 debrief:
   en: A Service gives a changing set of pods one name and one address. Its selector decides which pods are its endpoints, and the nodes forward each connection to one of them.
-  zh-CN: Service 给一组不断变化的 Pod 提供固定的名字和地址。选择算符决定哪些 Pod 是它的端点，节点把每个连接转给其中之一。
+  zh-CN: Service 给一组不断变化的 Pod 提供固定的名字和地址。选择算符决定哪些 Pod 成为端点，节点把每个连接转给其中之一。
 ability:
   en: Give a set of pods one name with a Service.
   zh-CN: 用 Service 给一组 Pod 起一个统一的名字。

@@ -79,7 +79,7 @@ tasks:
         right: true
         because:
           en: A pod’s phase is whatever its kubelet last reported. The controller only marked the pod as not ready, so that Services stop sending it traffic. The READY column counts containers, and does not show that.
-          zh-CN: Pod 的阶段是 kubelet 最后一次上报的。控制器只是把它标为未就绪，这样 Service 就不会再把请求发过去。READY 列统计的是容器，看不出这一点。
+          zh-CN: Pod 的阶段是 kubelet 最后一次上报的。控制器只是把 Pod 标为未就绪，这样 Service 就不会再把请求发过去。READY 列统计的是容器，看不出这一点。
       - text:
           en: It was restarted on another node
           zh-CN: 它已经在别的节点上重启了
@@ -97,14 +97,14 @@ tasks:
 
   - ask:
       en: The pod on node-2 no longer serves, yet nothing replaces it. Leave the node off, wait, and watch the lanes below the machines.
-      zh-CN: node-2 上的 Pod 已经不能提供服务，集群却没有补建。让节点保持断电，等一等，留意机器下方的时间线。
+      zh-CN: node-2 上的 Pod 已经不能提供服务，集群却没有补建新 Pod。让节点保持断电，等一等，留意机器下方的时间线。
     hints:
       - when:
           - objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': 'True' } }
           - objects: { kind: pods, where: { spec.nodeName: node-2 } }
         text:
           en: node-2 is back, so its pod will not be evicted. Power it off again, and wait.
-          zh-CN: node-2 已经恢复，上面的 Pod 就不会被驱逐了。请再给它断电，然后等待。
+          zh-CN: node-2 已经恢复，上面的 Pod 就不会被驱逐了。请再次给该节点断电，然后等待。
     wanted:
       en: Three ready pods of `web` on the other nodes.
       zh-CN: '`web` 在其他节点上有三个就绪的 Pod。'
@@ -115,15 +115,15 @@ tasks:
       - actions: { fault: { type: nodeStart, node: node-2 } }
     learned:
       en: By default, pods tolerate an unreachable node for 300 seconds, in case it comes back. Then the pod is evicted, and the ReplicaSet creates a replacement.
-      zh-CN: Pod 默认容忍节点失联 300 秒，因为节点也许还会回来。时间一到，Pod 被驱逐，ReplicaSet 再建一个。
+      zh-CN: Pod 默认容忍节点失联 300 秒，因为节点也许还会回来。时间一到，Pod 被驱逐，ReplicaSet 随即补建一个。
 
   - ask:
       en: 'Power on node-2 again. Once it is Ready, how many pods of `web` run on it? Enter the number.'
-      zh-CN: 重新给 node-2 通电。等它 Ready 之后，上面运行着几个 `web` 的 Pod？请填入数字。
+      zh-CN: 重新给 node-2 通电。等它变为 Ready 之后，上面运行着几个 `web` 的 Pod？请填入数字。
     predict:
       - ask:
           en: All three pods of `web` now run on the other nodes. You are about to power on node-2 again. What will run on it a few minutes later?
-          zh-CN: 现在 `web` 的三个 Pod 都在其他节点上运行。接下来你要重新给 node-2 通电。几分钟后，它上面会运行什么？
+          zh-CN: 现在 `web` 的三个 Pod 都在其他节点上运行。接下来你要重新给 node-2 通电。几分钟后，该节点上会运行什么？
         options:
           - text:
               en: No pod of `web`
@@ -137,7 +137,7 @@ tasks:
               zh-CN: 原来那个 Pod，重新启动
             because:
               en: That happens if the node is back before the eviction. This pod is already marked for deletion, so the kubelet only cleans up.
-              zh-CN: 节点赶在驱逐之前恢复才会这样。这个 Pod 已被标记删除，kubelet 只会把它清理掉。
+              zh-CN: 只有节点在驱逐前恢复，才会这样。这个 Pod 已被标记删除，kubelet 只会把它清理掉。
           - text:
               en: A pod moved from the fuller node
               zh-CN: 从较满的节点搬来的一个 Pod
@@ -155,7 +155,7 @@ tasks:
       - when: { answer: { is: [1, 2, 3] } }
         text:
           en: Count only the pods that run on node-2 now. Its old pod was marked for deletion.
-          zh-CN: 只数现在在 node-2 上运行的 Pod。它原来的 Pod 已被标记为删除。
+          zh-CN: 只统计目前在 node-2 上运行的 Pod。原来的 Pod 已被标记为删除。
       - text:
           en: “Faults”, then “Power on a node”.
           zh-CN: “故障”→“给节点通电”。
@@ -164,7 +164,7 @@ tasks:
           zh-CN: 在视图中数一数，或者输入 `$ kubectl get pods -o wide`
     wanted:
       en: node-2 Ready, and in the answer box the number of web pods on it.
-      zh-CN: node-2 恢复 Ready 后，在答案框里填入它上面 web 的 Pod 数。
+      zh-CN: node-2 恢复 Ready 后，在答案框里填入该节点上 web 的 Pod 数。
     steps:
       - text:
           en: Power on node-2
@@ -185,8 +185,8 @@ tasks:
 
 debrief:
   en: The cluster notices a dead node after about 50 seconds, and replaces its pods five minutes later. They do not move back when the node returns.
-  zh-CN: 节点宕机约 50 秒后集群才会察觉，再过五分钟才替换它上面的 Pod。节点恢复后，这些 Pod 不会搬回去。
+  zh-CN: 节点宕机约 50 秒后集群才会察觉，再过五分钟才替换该节点上的 Pod。节点恢复后，这些 Pod 不会搬回去。
 ability:
   en: Say what happens to the pods of a failed node, and when.
-  zh-CN: 说出节点故障后，上面的 Pod 各阶段会怎样。
+  zh-CN: 说出节点故障后，上面的 Pod 何时会有什么变化。
 docs: /docs/concepts/architecture/nodes/

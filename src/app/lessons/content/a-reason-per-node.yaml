@@ -58,7 +58,7 @@ setup:
 tasks:
   - ask:
       en: Apply `telescope.yaml`. Its pod stays Pending. Have kubectl print the scheduler’s message about it.
-      zh-CN: 应用 `telescope.yaml`，它的 Pod 会停在 Pending。用 kubectl 打印出调度器对此给出的消息。
+      zh-CN: 应用 `telescope.yaml`，其中的 Pod 会停在 Pending。用 kubectl 打印出调度器对此给出的消息。
     hints:
       - when: { ran: { command: kubectl logs } }
         text:
@@ -69,7 +69,7 @@ tasks:
           zh-CN: 调度器把理由记在 Pod 的事件里。
       - text:
           en: Type `$ kubectl describe pods -l app=telescope`, and read the last line.
-          zh-CN: 输入 `$ kubectl describe pods -l app=telescope`，读最后一行。
+          zh-CN: 输入 `$ kubectl describe pods -l app=telescope`，查看最后一行。
     wanted:
       en: The scheduler’s message about the Pending pod, printed in the terminal.
       zh-CN: 在终端里输出调度器对这个 Pending Pod 的说明。
@@ -94,7 +94,7 @@ tasks:
 
   - ask:
       en: One of the three obstacles was left behind by a cleaning that finished long ago. Find the node that has it, and remove it.
-      zh-CN: 三个障碍里，有一个是很久以前打扫时留下、忘了去掉的。找出它在哪个节点上，把它去掉。
+      zh-CN: 三个障碍里，有一个是很久以前打扫时留下、忘了去掉的。找出它在哪个节点上，然后去掉。
     predict:
       - ask:
           en: Three nodes are ruled out, for three different reasons. You are about to remove one reason, and leave the pod alone. What will the pod do?
@@ -140,7 +140,7 @@ tasks:
     solution: *untaint
     learned:
       en: The scheduler watches the nodes, and retries a pending pod as soon as a change could help it. The other two obstacles were too little CPU on node-1, and no label `roof=open` on node-3.
-      zh-CN: 调度器监视着节点，一旦出现可能让 Pod 放得下的变化，就重新尝试调度。另外两个障碍分别是 node-1 的 CPU 不够，以及 node-3 没有 `roof=open` 标签。
+      zh-CN: 调度器监视着节点，一旦节点有了变化，可能放得下这个 Pod，就重新尝试调度。另外两个障碍分别是 node-1 的 CPU 不够，以及 node-3 没有 `roof=open` 标签。
 
 debrief:
   en: For a pod without a node, the scheduler’s event counts the nodes by the reason that ruled them out. Make one node fit, and the pod is scheduled by itself.

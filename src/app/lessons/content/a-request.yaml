@@ -28,7 +28,7 @@ files:
 tasks:
   - ask:
       en: 'Store something small, a ConfigMap with one setting, and watch the stages in the API server light up: `kubectl create configmap greeting --from-literal=WORD=hello`'
-      zh-CN: 创建一个小对象：只有一项配置的 ConfigMap。看 API 服务器里的各个阶段依次亮起：`kubectl create configmap greeting --from-literal=WORD=hello`
+      zh-CN: 创建一个小对象：只有一项配置的 ConfigMap。观察 API 服务器里的各个阶段依次亮起：`kubectl create configmap greeting --from-literal=WORD=hello`
     wanted:
       en: A ConfigMap named `greeting`.
       zh-CN: 一个名为 `greeting` 的 ConfigMap。
@@ -42,22 +42,22 @@ tasks:
       run: kubectl create configmap greeting --from-literal=WORD=hello
     learned:
       en: The API server checks who is asking, whether they may, and whether the object is acceptable. Only a request that passes every stage is written to etcd.
-      zh-CN: API 服务器要检查是谁在请求、有没有权限、对象是否合格。每个阶段都通过，才会写进 etcd。
+      zh-CN: API 服务器要检查是谁在请求、有没有权限、对象是否合格。每个阶段都通过，对象才会写进 etcd。
 
   - ask:
       en: 'See what each stage decided: step back with the button to the left of Play, then click “Why?” beside the caption.'
-      zh-CN: 看看每个阶段的决定：用播放按钮左边的后退按钮退回一步，再点解说旁边的“为什么？”。
+      zh-CN: 查看每个阶段的处理结果：用播放按钮左边的后退按钮退回一步，再点解说旁边的“为什么？”。
     look: reason
     hint:
       en: At the Messages level, every mark in the timeline leads there too.
       zh-CN: 在“消息”级别，点击时间线上的任何标记也能查看。
     learned:
       en: You can inspect any message this way, even those between cluster components. Its causes are listed below it, all the way back to your command.
-      zh-CN: 每条消息都可以这样查看，包括集群各组件之间的消息。消息下方列出了它的起因，一直追溯到你的命令。
+      zh-CN: 每条消息都可以这样查看，包括集群各组件之间的消息。消息下方列出了起因，一直追溯到你的命令。
 
   - ask:
       en: 'Apply `greeter.yaml`. One stage rejects it: find out which, correct the file, and apply it again.'
-      zh-CN: 应用 `greeter.yaml`。有一个阶段会拒绝它：找出是哪个阶段，改好文件，再应用一次。
+      zh-CN: 应用 `greeter.yaml`。有一个阶段会拒绝这个请求：找出是哪个阶段，改好文件，再应用一次。
     view: flow
     hints:
       - when: { ran: { command: kubectl run, exitCode: 0 } }
@@ -97,7 +97,7 @@ tasks:
       - actions: { run: kubectl run other --image=nginx:1.27 }
     learned:
       en: 'Validation, which is part of Admit, rejects a name like `Greeter_1`: nothing is written to etcd, so no other component ever sees it. A valid pod passes, and the scheduler takes over.'
-      zh-CN: '`Greeter_1` 这样的名字通不过准入阶段的校验：什么都不会写入 etcd，其他组件也就无从得知。合法的 Pod 通过之后，才由调度器接手。'
+      zh-CN: '`Greeter_1` 这样的名字通不过准入阶段的校验：对象不会写入 etcd，其他组件也就无从得知。Pod 通过校验之后，才由调度器接手。'
 
   - ask:
       en: 'Send an invalid name again, this time as alice: `$ kubectl run Greeter_2 --image=nginx:1.27 --as=alice`'
@@ -152,7 +152,7 @@ tasks:
 
 debrief:
   en: A write passes authentication, authorization and admission, in that order, before it is stored. The first stage that refuses ends the request, and no other component hears of it.
-  zh-CN: 一次写入要依次通过认证、鉴权和准入，才会被存储。只要有一个阶段拒绝，请求就此结束，其他组件也毫不知情。
+  zh-CN: 一次写入要依次通过认证、鉴权和准入，对象才会被存储。只要有一个阶段拒绝，请求就此结束，其他组件也毫不知情。
 ability:
   en: Tell which check of the API server has refused a request.
   zh-CN: 判断请求是被 API 服务器的哪一道检查拒绝的。

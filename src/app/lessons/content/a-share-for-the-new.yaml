@@ -139,7 +139,7 @@ setup:
 tasks:
   - ask:
       en: 'Two versions of a shop are running and a Gateway API controller is installed, but no traffic can get in yet. `gateway.yaml` defines an entry point: apply it and wait for its address.'
-      zh-CN: 网店同时运行着两个版本，Gateway API 的控制器也已装好，但流量还进不来。`gateway.yaml` 定义了一个入口：应用它，等地址出现。
+      zh-CN: 网店同时运行着两个版本，Gateway API 的控制器也已装好，但流量还进不来。`gateway.yaml` 定义了一个入口：应用该文件，等地址出现。
     wanted:
       en: A Gateway `web` that has an address.
       zh-CN: 名为 `web` 的 Gateway 已有地址。
@@ -206,14 +206,14 @@ tasks:
               zh-CN: 一个也没有：权重之和必须为 100
             because:
               en: A weight is not a percentage, so the route is valid. Each weight is divided by the sum of the weights.
-              zh-CN: 权重不是百分比，所以这条路由是有效的。每个权重都要除以所有权重之和。
+              zh-CN: 权重不是百分比，所以这条路由是有效的。各项的比例等于其权重除以权重之和。
           - text:
               en: About 25
               zh-CN: 大约 25 个
             right: true
             because:
               en: Its share is 1 out of 3 + 1. The weights need not add up to 100.
-              zh-CN: 它的比例是 1 ÷ (3 + 1)。权重加起来不必等于 100。
+              zh-CN: 版本 2 的比例是 1 ÷ (3 + 1)。权重加起来不必等于 100。
           - text:
               en: About half
               zh-CN: 大约一半
@@ -263,7 +263,7 @@ tasks:
           zh-CN: 把 `shop-v2` 的权重设为 0，然后应用。
     wanted:
       en: A route that sends nothing to `shop-v2`, whose pod still runs.
-      zh-CN: 路由不再把请求发给 `shop-v2`，而它的 Pod 仍在运行。
+      zh-CN: 路由不再把请求发给 `shop-v2`，但该版本的 Pod 仍在运行。
     goal:
       - objects:
           kind: httproute

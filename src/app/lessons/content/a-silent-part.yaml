@@ -43,26 +43,26 @@ setup:
 tasks:
   - ask:
       en: 'Something is wrong with this cluster, but users notice nothing: the three web servers still respond. Scale `web` to five, and see how far the change gets.'
-      zh-CN: 这个集群出了问题，用户却毫无察觉：三个 Web 服务器照常响应。把 `web` 扩容到五个，看看能走到哪一步。
+      zh-CN: 这个集群出了问题，用户却毫无察觉：三个 Web 服务器照常响应。把 `web` 扩容到五个，看看扩容能进行到哪一步。
     predict:
       - before: noScheduler
         ask:
           en: The two new pods are stored. They will stay Pending, with no node and not a single event. Which component has gone silent?
-          zh-CN: 两个新 Pod 已经保存。它们会一直 Pending，没有节点，连一条事件也没有。是哪个组件没了动静？
+          zh-CN: 两个新 Pod 已经保存。它们会一直 Pending，没有分到节点，连一条事件也没有。是哪个组件没了动静？
         options:
           - text:
               en: The controller manager
               zh-CN: 控制器管理器
             because:
               en: 'It has done its part: the pods are there. Without it, the Deployment would say five and no pod would be created.'
-              zh-CN: 它的活已经干完：Pod 都在。如果是它停了，Deployment 会写着五个，却不会有新 Pod。
+              zh-CN: 它的工作已完成：Pod 都已创建。如果是它停了，Deployment 的副本数会是五，却不会有新 Pod。
           - text:
               en: The scheduler
               zh-CN: 调度器
             right: true
             because:
               en: It either finds a node or records a FailedScheduling event. If neither happens, it has not seen the pods.
-              zh-CN: 它要么选出节点，要么写下 FailedScheduling 事件。两样都没有，说明它没有看到这些 Pod。
+              zh-CN: 调度器要么选出节点，要么写下 FailedScheduling 事件。两样都没有，说明它没有看到这些 Pod。
           - text:
               en: The kubelet on node-1
               zh-CN: node-1 的 kubelet
@@ -97,7 +97,7 @@ tasks:
 
   - ask:
       en: The scheduler still runs, but cannot reach the API server. Repair that, and wait until all five pods are ready.
-      zh-CN: 调度器其实还在运行，只是连不上 API 服务器。把连接修好，等五个 Pod 全部就绪。
+      zh-CN: 调度器其实还在运行，只是连不上 API 服务器。请恢复连接，等五个 Pod 全部就绪。
     view: flow
     hints:
       - text:
@@ -115,7 +115,7 @@ tasks:
 
 debrief:
   en: A component that has failed reports nothing, and running pods do not miss it. Make a change, and look for the first step that does not happen.
-  zh-CN: 出了故障的组件不会报告任何事，运行中的 Pod 也不受影响。做一次变更，看看流程停在了哪一步。
+  zh-CN: 出了故障的组件不会发出任何报告，运行中的 Pod 也不受影响。做一次变更，看看流程停在了哪一步。
 ability:
   en: Find a failed component from the step that does not happen.
   zh-CN: 根据流程停在哪一步，找出故障的组件。

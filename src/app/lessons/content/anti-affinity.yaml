@@ -108,14 +108,14 @@ tasks:
     view: { name: cluster, layers: [control-plane] }
     wanted:
       en: A pod `web-4` with the same rule, while the other three still run.
-      zh-CN: 其他三个还在运行时，再加一个规则相同的 Pod `web-4`。
+      zh-CN: 其他三个 Pod 还在运行时，再加一个规则相同的 Pod `web-4`。
     goal: &waits
       objects: { kind: pod, name: web-4, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
     hints:
       - when: { objects: { kind: pod, name: web-4, where: { spec.nodeName: { exists: true } } } }
         text:
           en: '`web-4` found a node. Check that its rule still selects `app: web`, and that the other three still run. Then run `$ kubectl delete pod web-4`, and apply the file again.'
-          zh-CN: '`web-4` 分到了节点。请检查它的规则是否仍然选择 `app: web`，其他三个 Pod 是否还在运行。然后运行 `$ kubectl delete pod web-4`，再重新应用。'
+          zh-CN: '`web-4` 分到了节点。请检查它的规则是否仍然匹配 `app: web`，其他三个 Pod 是否还在运行。然后运行 `$ kubectl delete pod web-4`，再重新应用。'
       - text:
           en: The same file makes another pod if you change the name.
           zh-CN: 只要改个名字，同一个文件就能再创建一个 Pod。
@@ -128,7 +128,7 @@ tasks:
     predict:
       - ask:
           en: Each node now runs one web pod, and has room for more. You will add a fourth with the same anti-affinity. Where does it end up?
-          zh-CN: 现在每个节点上都有一个 web Pod，资源也都有富余。接下来你要加上第四个，反亲和性规则不变。它最后会在哪里？
+          zh-CN: 现在每个节点上都有一个 web Pod，资源也都有富余。接下来你要加上第四个 Pod，反亲和性规则不变。它最后会在哪里？
         options:
           - text:
               en: node-1, next to `web-1`
@@ -151,7 +151,7 @@ tasks:
             right: true
             because:
               en: The rule is a filter, and all three nodes fail it.
-              zh-CN: 这条规则用于过滤，三个节点都通不过。
+              zh-CN: 这条规则用于过滤，三个节点都会被排除。
         experiment: { actions: *fourth, goal: *waits }
     learned:
       en: '`web-4` stays Pending. Required anti-affinity by hostname lets no more replicas run than there are nodes.'
@@ -191,7 +191,7 @@ tasks:
       - actions: { fault: { type: nodeAdd, node: { name: node-4 } } }
     learned:
       en: The scheduler retries once the pod is gone. To let replicas share a node when they must, use preferred anti-affinity.
-      zh-CN: 旧 Pod 一消失，调度器就会重试。如果允许副本在必要时共用节点，可以改用偏好规则。
+      zh-CN: 旧 Pod 一消失，调度器就会重新尝试调度。如果允许副本在必要时共用节点，可以改用偏好规则。
 
 debrief:
   en: Anti-affinity keeps replicas apart, so that one failure takes only one of them. If it is required, the replicas beyond the number of nodes stay Pending.

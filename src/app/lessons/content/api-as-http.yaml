@@ -30,7 +30,7 @@ tasks:
           zh-CN: 向下滚动查看响应，找到 `readyReplicas`。
       - text:
           en: 'It is one of `kind`, `metadata`, `spec` and `status`: the one that you never write yourself.'
-          zh-CN: 答案在 `kind`、`metadata`、`spec` 和 `status` 之中，是你从来不用自己写的那个。
+          zh-CN: 答案是 `kind`、`metadata`、`spec` 和 `status` 之一，这部分从来不用你自己写。
     wanted:
       en: A GET of the Deployment `web`, and in the answer box the name of the part.
       zh-CN: 对 Deployment `web` 发一次 GET，并在答案框里填入那一部分的名字。
@@ -50,7 +50,7 @@ tasks:
       request: { url: /apis/apps/v1/namespaces/default/deployments/web }
     learned:
       en: You write `spec`, and controllers report in `status`. The URL names the API group, version, namespace, resource and object. `kubectl get deployment web` sends this same request.
-      zh-CN: 你填写 `spec`，控制器在 `status` 里汇报。URL 依次写明 API 组、版本、命名空间、资源和对象。`kubectl get deployment web` 发送的正是这个请求。
+      zh-CN: '`spec` 由你填写，`status` 由控制器上报。URL 依次写明 API 组、版本、命名空间、资源和对象。`kubectl get deployment web` 发送的正是这个请求。'
 
   - ask:
       en: The method says what to do. Change `replicas` in the body to **3**, and send this PATCH. Then read `status` in the response.
@@ -61,7 +61,7 @@ tasks:
     predict:
       - ask:
           en: '`web` has one ready pod. You are about to send a PATCH that asks for three, and the response will be the Deployment. How many ready pods will it report?'
-          zh-CN: '`web` 现在有一个就绪的 Pod。接下来你要发送 PATCH，把副本数改成三，响应的内容就是这个 Deployment。它会报告几个就绪的 Pod？'
+          zh-CN: '`web` 现在有一个就绪的 Pod。接下来你要发送 PATCH，把副本数改成三，响应的内容就是这个 Deployment。响应里会显示几个 Pod 就绪？'
         options:
           - text:
               en: One, as before
@@ -117,7 +117,7 @@ tasks:
       - when: { answer: { is: 401 } }
         text:
           en: 401 would mean that the server does not know who alice is. It does.
-          zh-CN: 401 表示服务器不知道 alice 是谁，但服务器认得她。
+          zh-CN: 401 表示服务器不知道 alice 是谁，而这里她已通过认证。
       - text:
           en: It is the number with three digits at the start of the response, before `Forbidden`.
           zh-CN: 就是响应开头、`Forbidden` 前面的那个三位数。
@@ -144,7 +144,7 @@ tasks:
 
   - ask:
       en: The administrator may do anything. Send this POST, which creates a pod in a namespace that does not exist. Enter the name of the stage that refuses it.
-      zh-CN: 管理员什么都可以做。发送这个 POST，在一个不存在的命名空间里创建 Pod。填入拒绝它的那个阶段的名字。
+      zh-CN: 管理员什么都可以做。发送这个 POST，在一个不存在的命名空间里创建 Pod。请求在哪个阶段被拒绝？填入阶段名。
     view:
       name: flow
       request:
@@ -160,7 +160,7 @@ tasks:
           zh-CN: 响应上方列出了各个阶段：认证、鉴权、准入、存储。哪一个没有通过？
     wanted:
       en: The POST sent to the namespace `nowhere`, and the refusing stage in the answer box.
-      zh-CN: 向命名空间 `nowhere` 发送 POST，并在答案框里填入拒绝它的阶段。
+      zh-CN: 向命名空间 `nowhere` 发送 POST，并在答案框里填入拒绝该请求的阶段。
     steps:
       - text:
           en: Send the POST
@@ -180,7 +180,7 @@ tasks:
         body: '{ "metadata": { "name": "hello" }, "spec": { "containers": [{ "name": "web", "image": "nginx:1.27" }] } }'
     learned:
       en: Admit looks at the object itself. It can fill in fields or refuse, even for the administrator, and then nothing reaches etcd.
-      zh-CN: 准入阶段检查的是对象本身。它可以补全字段，也可以拒绝，对管理员也不例外；被拒绝的请求到不了 etcd。
+      zh-CN: 准入阶段检查的是对象本身。它可以补全字段，也可以拒绝请求，对管理员也不例外；被拒绝的请求到不了 etcd。
 
   - ask:
       en: A client can ask the server which URLs exist. Send this request, then choose **batch/v1** in the response. Enter the other resource that this group has beside `jobs`.
@@ -191,7 +191,7 @@ tasks:
     hints:
       - text:
           en: The response to `/apis/batch/v1` lists the resources. Names with a `/` are only parts of them.
-          zh-CN: '`/apis/batch/v1` 的响应列出了各种资源。名字里带 `/` 的只是它们的子资源。'
+          zh-CN: '`/apis/batch/v1` 的响应列出了各种资源。名字里带 `/` 的只是子资源。'
     wanted:
       en: A GET of `/apis/batch/v1`, and the other resource in the answer box.
       zh-CN: 对 `/apis/batch/v1` 发一次 GET，并在答案框里填入另一种资源。
@@ -215,7 +215,7 @@ tasks:
 
   - ask:
       en: Behind the Deployment’s URL is one key in etcd, now open on the right. Several components follow its changes, but only one talks to etcd itself. Enter its name.
-      zh-CN: 这个 Deployment 的 URL 背后是 etcd 中的一个键，已在右侧打开。关注它变化的组件不止一个，但直接与 etcd 通信的只有一个。填入这个组件的名字。
+      zh-CN: 这个 Deployment 的 URL 背后是 etcd 中的一个键，已在右侧打开。关注这个对象的组件不止一个，但直接与 etcd 通信的只有一个。填入这个组件的名字。
     view: { name: flow, explorer: etcd, select: /registry/deployments/default/web }
     hints:
       - text:
@@ -228,7 +228,7 @@ tasks:
       answer: { is: [API server, the API server, apiserver, api-server, kube-apiserver, API 服务器, API服务器] }
     learned:
       en: Controllers watch over HTTP, like any other client, and so pass the same checks as your requests.
-      zh-CN: 控制器和其他客户端一样通过 HTTP 监视对象，所以你的请求要过的检查，它也要过。
+      zh-CN: 控制器和其他客户端一样通过 HTTP 监视对象，所以也要通过同样的检查。
 
 debrief:
   en: An object is a JSON document at a URL. Every request is authenticated and authorized, and every write is admitted before it is stored.

@@ -42,11 +42,11 @@ tasks:
       answer: { is: [inactive, inactive (dead), dead] }
     learned:
       en: Somebody stopped the kubelet; after a crash, systemd would have restarted it. The node’s Lease has not been renewed since, so the cluster considers the node unreachable although the machine is fine.
-      zh-CN: kubelet 是被人停掉的；如果是崩溃，systemd 会重新启动它。从那以后节点的 Lease 再没有续约，所以尽管机器好好的，集群还是当它失联了。
+      zh-CN: kubelet 是被人停掉的；如果是崩溃，systemd 会重新启动它。从那以后节点的 Lease 再没有续约，所以尽管机器好好的，集群仍认为节点已失联。
 
   - ask:
       en: 'The kubelet tells a runtime to run containers, through the Container Runtime Interface (CRI). `crictl` uses the CRI too, so it can show what still runs: `ssh node-2 crictl ps`. Now start the kubelet.'
-      zh-CN: kubelet 通过容器运行时接口（CRI），让容器运行时去运行容器。`crictl` 用的也是 CRI，可以用它看看还有什么在运行：`ssh node-2 crictl ps`。现在请启动 kubelet。
+      zh-CN: kubelet 通过容器运行时接口（CRI），调用容器运行时来运行容器。`crictl` 用的也是 CRI，可以用它看看还有什么在运行：`ssh node-2 crictl ps`。现在请启动 kubelet。
     hints:
       - text:
           en: '`systemctl` has the verbs `start` and `stop` as well as `status`.'
@@ -67,7 +67,7 @@ tasks:
       run: ssh node-2 systemctl start kubelet
     learned:
       en: Containers do not stop with the kubelet, because they run under the runtime, containerd. A kubelet that starts finds them through the CRI and leaves them alone. Any runtime with this interface would do, such as CRI-O.
-      zh-CN: 容器由运行时 containerd 管理，不会随 kubelet 一起停止。kubelet 启动后通过 CRI 找到它们，让它们继续运行。任何实现了这个接口的运行时都可以，比如 CRI-O。
+      zh-CN: 容器由运行时 containerd 管理，不会随 kubelet 一起停止。kubelet 启动后通过 CRI 找到这些容器，让它们继续运行。任何实现了这个接口的运行时都能使用，比如 CRI-O。
 
   - ask:
       en: 'The kubelet also watches a directory. Put the manifest of the pod `hello` there: `$ ssh node-2 tee /etc/kubernetes/manifests/hello.yaml < hello.yaml`'
@@ -79,7 +79,7 @@ tasks:
           zh-CN: Pod `hello` 是通过 API 服务器创建的，只是普通的 Pod。要运行静态 Pod，得把文件放到节点上。
       - text:
           en: Type the command in the terminal. `<` sends it your `hello.yaml`, and `tee` writes that to a file on the node.
-          zh-CN: 在终端里输入这条命令。`<` 把你的 `hello.yaml` 传给它，`tee` 再把内容写进节点上的文件。
+          zh-CN: 在终端里输入这条命令。`<` 把你的 `hello.yaml` 传给命令，`tee` 再把内容写进节点上的文件。
     wanted:
       en: A running static pod `hello-node-2`, from a file on node-2.
       zh-CN: node-2 上放好了清单文件，静态 Pod `hello-node-2` 正在运行。
@@ -108,7 +108,7 @@ tasks:
               zh-CN: 停止，不再启动
             because:
               en: That is true of a pod that was created through the API. This one was not.
-              zh-CN: 通过 API 创建的 Pod 才会这样，而这个不是。
+              zh-CN: 通过 API 创建的 Pod 才会这样，静态 Pod 则不同。
           - text:
               en: It stops, and a new one starts
               zh-CN: 停止，再启动一个新的
@@ -150,7 +150,7 @@ tasks:
 
   - ask:
       en: 'Get rid of the static pod for good. To look around the machine, open a shell there: `ssh node-2`. Type `exit` to leave.'
-      zh-CN: 彻底去掉这个静态 Pod。想在那台机器上四处看看，可以打开它的 shell：`ssh node-2`，用 `exit` 离开。
+      zh-CN: 彻底去掉这个静态 Pod。想在那台机器上四处看看，可以打开节点的 shell：`ssh node-2`，用 `exit` 离开。
     hints:
       - when: { ran: { command: kubectl delete, output: { matches: 'hello-node-2.* deleted' } } }
         text:

@@ -84,7 +84,7 @@ setup:
 tasks:
   - ask:
       en: This scheduler scores with MostAllocated. node-1 is empty and node-2 is half full. Apply `bin-packing.yaml`, then follow the decision.
-      zh-CN: 这个调度器按 MostAllocated 打分。node-1 是空的，node-2 已用了一半。应用 `bin-packing.yaml`，然后观察这次决策。
+      zh-CN: 这里的调度器按 MostAllocated 打分。node-1 是空的，node-2 已用了一半。应用 `bin-packing.yaml`，然后观察这次决策。
     wanted:
       en: The pod `web` scheduled, with the file and the nodes unchanged.
       zh-CN: 不改动文件和节点，让 Pod `web` 完成调度。
@@ -94,11 +94,11 @@ tasks:
       apply: bin-packing.yaml
     learned:
       en: The fullest node wins, so node-1 stays empty and could be shut down. The default, LeastAllocated, would have chosen node-1.
-      zh-CN: 最满的节点胜出，node-1 仍然空着，可以停用它来省钱。默认的 LeastAllocated 则会选 node-1。
+      zh-CN: 最满的节点胜出，node-1 仍然空着，可以停用它来省钱。默认的 LeastAllocated 策略则会选 node-1。
 
   - ask:
       en: In `bin-packing.yaml`, rename the pod to `web-2`, make it request 2 CPUs, and apply it.
-      zh-CN: 在 `bin-packing.yaml` 里把 Pod 改名为 `web-2`，让它请求 2 个 CPU，再应用。
+      zh-CN: 在 `bin-packing.yaml` 里把 Pod 改名为 `web-2`，把 CPU 请求改为 2，再应用。
     view: { name: cluster, layers: [requests] }
     wanted:
       en: A pod `web-2` that requests 2 CPUs, scheduled while `web` still runs.
@@ -126,13 +126,13 @@ tasks:
     predict:
       - ask:
           en: The scheduler still favours full nodes. Of 4 CPUs each, pods request 0 on node-1, 3 on node-2 and 1 on node-3, but are idle. You will add a pod that requests 2. Which node gets it?
-          zh-CN: 调度器仍然偏爱较满的节点。每个节点有 4 个 CPU，node-1、node-2、node-3 上的 Pod 分别请求了 0、3、1 个，但都很空闲。接下来你要再加一个请求 2 个 CPU 的 Pod。它会去哪个节点？
+          zh-CN: 调度器仍然偏爱较满的节点。每个节点有 4 个 CPU，node-1、node-2、node-3 上的 Pod 分别请求了 0、3、1 个 CPU，但实际都很空闲。接下来你要再加一个请求 2 个 CPU 的 Pod。它会去哪个节点？
         options:
           - text: node-1
             at: nodes//node-1
             because:
               en: It has the most room, but MostAllocated gives an empty node the lowest score.
-              zh-CN: 它剩余资源最多，但 MostAllocated 给空节点的分数最低。
+              zh-CN: 该节点剩余资源最多，但 MostAllocated 给空节点的分数最低。
           - text: node-2
             at: nodes//node-2
             because:

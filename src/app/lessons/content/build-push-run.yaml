@@ -35,7 +35,7 @@ files:
 tasks:
   - ask:
       en: 'In this Dockerfile, `ENV` sets a variable, `ADD` copies a file, and `EXPOSE` is a note. In line 2, replace `Your words here` with your own greeting. Then build from this folder, the final dot: `docker build -t student/hello:v1 .`'
-      zh-CN: 这份 Dockerfile 制作的镜像里有一个网页。`ENV` 设置变量，`ADD` 复制文件，`EXPOSE` 只是一句备注。把第 2 行的 `Your words here` 换成你自己的欢迎语，中文也可以。然后构建镜像，末尾的点表示当前文件夹：`docker build -t student/hello:v1 .`
+      zh-CN: 用这份 Dockerfile 构建的镜像里有一个网页。`ENV` 设置变量，`ADD` 复制文件，`EXPOSE` 只是一句备注。把第 2 行的 `Your words here` 换成你自己的欢迎语，中文也可以。然后构建镜像，末尾的点表示当前文件夹：`docker build -t student/hello:v1 .`
     hints:
       - when: { ran: { command: build, output: { contains: requires 1 argument } } }
         text:
@@ -111,7 +111,7 @@ tasks:
         - visit: http://localhost:8080/
     learned:
       en: That is your greeting. The Dockerfile’s last line, ENTRYPOINT, starts `start.sh`, which wrote it into the page. Here, localhost means node-1, where Docker runs. To get the same page as text, type `$ curl localhost:8080`
-      zh-CN: 页面上正是你的欢迎语。Dockerfile 最后一行的 ENTRYPOINT 启动了 `start.sh`，是它把欢迎语写进了网页。这里的 localhost 指运行 Docker 的 node-1。想以文本形式查看这个页面，可以输入 `$ curl localhost:8080`
+      zh-CN: 页面上正是你的欢迎语。Dockerfile 最后一行的 ENTRYPOINT 启动了 `start.sh`，这个脚本把欢迎语写进了网页。这里的 localhost 指运行 Docker 的 node-1。想以文本形式查看这个页面，可以输入 `$ curl localhost:8080`
 
   - ask:
       en: 'Add a comment to the end of `start.sh`: a new line such as `# my change`. Then build a second version: `$ docker build -t student/hello:v2 .`'
@@ -120,14 +120,14 @@ tasks:
     predict:
       - ask:
           en: The image has two layers of yours, first one for about.html and then one for the script. You are about to change only the script, and build again. Which layers will Docker reuse?
-          zh-CN: 镜像里有两层是你加的：先是 about.html，然后是脚本。接下来你只修改脚本，再构建一次。Docker 会复用哪些层？
+          zh-CN: 镜像里有两层是你添加的：先是 about.html，然后是脚本。接下来你只修改脚本，再构建一次。Docker 会复用哪些层？
         options:
           - text:
               en: Both, since the Dockerfile is the same
               zh-CN: 两层都复用，因为 Dockerfile 没变
             because:
               en: Docker also compares the contents of the files that it adds.
-              zh-CN: Docker 还会比较加入的文件的内容。
+              zh-CN: Docker 还会比较所添加文件的内容。
           - text:
               en: Only the one for about.html
               zh-CN: 只有 about.html 那层
@@ -186,12 +186,12 @@ tasks:
 
   - ask:
       en: 'This command makes a Deployment without a file: `kubectl create deployment hello --image=student/hello:v1 --replicas=3`. If the pull fails, the node waits and retries (a **back-off**), and the pod shows **ImagePullBackOff**.'
-      zh-CN: 不写文件，用一条命令也能创建 Deployment：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`。节点拉取不到镜像时，会等一等再试，这叫**退避**，这时 Pod 显示 **ImagePullBackOff**。
+      zh-CN: 不写文件，用一条命令也能创建 Deployment：`kubectl create deployment hello --image=student/hello:v1 --replicas=3`。节点拉取不到镜像时，会等一等再试，这叫**退避**。此时 Pod 显示 **ImagePullBackOff**。
     view: cluster
     predict:
       - ask:
           en: You have built and run `student/hello:v1` with Docker on node-1. You are about to ask Kubernetes for three pods of it, on three nodes. Which will start?
-          zh-CN: 你已经在 node-1 上用 Docker 构建并运行了 `student/hello:v1`。接下来让 Kubernetes 用它在三个节点上各运行一个 Pod。哪些能启动？
+          zh-CN: 你已经在 node-1 上用 Docker 构建并运行了 `student/hello:v1`。接下来让 Kubernetes 用这个镜像在三个节点上各运行一个 Pod。哪些 Pod 能启动？
         options:
           - text:
               en: All three
@@ -204,7 +204,7 @@ tasks:
               zh-CN: 只有 node-1 上的能
             because:
               en: The image is on that machine, but in Docker’s own store. Being listed by `docker images` is not enough.
-              zh-CN: 镜像确实在那台机器上，但存放在 Docker 自己那里。`docker images` 能列出它还不够。
+              zh-CN: 镜像确实在那台机器上，但存放在 Docker 自己的存储里。光是 `docker images` 能列出来还不够。
           - text:
               en: None
               zh-CN: 一个也不能

@@ -89,7 +89,7 @@ tasks:
     predict:
       - ask:
           en: With Flannel, a pod’s gateway was the bridge cni0. Calico has no bridge. You are about to look up the gateway of `client`. Whose address is it?
-          zh-CN: 使用 Flannel 时，Pod 的网关是网桥 cni0，而 Calico 没有网桥。接下来你要查看 `client` 的网关。它是谁的地址？
+          zh-CN: 使用 Flannel 时，Pod 的网关是网桥 cni0，而 Calico 没有网桥。接下来你要查看 `client` 的网关。网关地址是谁的？
         options:
           - text:
               en: No device has it
@@ -97,7 +97,7 @@ tasks:
             right: true
             because:
               en: The pod’s cable has only one other end, so any address will do. Calico gives every pod the same one.
-              zh-CN: Pod 的虚拟网线只连着一个地方，所以网关写什么地址都行。Calico 给所有 Pod 的都是同一个。
+              zh-CN: Pod 的虚拟网线只有一个对端，所以网关写什么地址都行。Calico 给所有 Pod 配置的网关都相同。
           - text:
               en: That of the node’s eth0
               zh-CN: 节点上 eth0 的地址
@@ -131,7 +131,7 @@ tasks:
       run: kubectl exec client -- ip route
     learned:
       en: 'The node answers for 169.254.1.1, although none of its devices has that address. `ssh node-1 ip route` shows a route for each local pod, and those learned from other nodes by BGP.'
-      zh-CN: 没有哪个设备的地址是 169.254.1.1，是节点在代为响应。`ssh node-1 ip route` 会显示每个本地 Pod 的路由，以及通过 BGP 从其他节点学到的路由。
+      zh-CN: 没有哪个设备的地址是 169.254.1.1，这个地址由节点代为响应。`ssh node-1 ip route` 会显示每个本地 Pod 的路由，以及通过 BGP 从其他节点学到的路由。
 
   - ask:
       en: Complete `deny.yaml`, so that pods with the label `app=web` accept no connection. Apply it, and send the request again.
@@ -173,7 +173,7 @@ tasks:
           - run: kubectl exec client -- wget -qO- -T 3 web:8080
     learned:
       en: Calico dropped the packet. The network plugin enforces policies, so with Flannel the same object would have no effect.
-      zh-CN: Calico 丢弃了这个包。策略由网络插件执行，所以换成 Flannel，同一个对象不会有任何效果。
+      zh-CN: Calico 丢弃了这个包。策略由网络插件执行，所以换成 Flannel，同样的策略不会有任何效果。
 
 debrief:
   en: Calico makes each node a router, with one route for each of its pods and BGP between the nodes. It also enforces NetworkPolicy, which not every plugin does.

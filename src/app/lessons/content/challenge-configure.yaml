@@ -25,7 +25,7 @@ setup:
 tasks:
   - ask:
       en: Run `nginxinc/nginx-unprivileged:1.27`, which serves `/usr/share/nginx/html` and writes to `/tmp`. The ConfigMap and the Secret exist already.
-      zh-CN: 运行 `nginxinc/nginx-unprivileged:1.27`。它把 `/usr/share/nginx/html` 作为网页目录，还需要写入 `/tmp`。ConfigMap 和 Secret 已经建好。
+      zh-CN: 运行 `nginxinc/nginx-unprivileged:1.27`。该镜像把 `/usr/share/nginx/html` 作为网页目录，还需要写入 `/tmp`。ConfigMap 和 Secret 已经建好。
     checklist:
       - text:
           en: The pods of Deployment `$APP` are all ready
@@ -39,12 +39,12 @@ tasks:
         unmet:
           - null
           - en: It has a pod that is not ready, or no pod at all.
-            zh-CN: 它有 Pod 尚未就绪，或者一个 Pod 也没有。
+            zh-CN: 有 Pod 尚未就绪，或者一个 Pod 也没有。
           - en: It does not run `nginxinc/nginx-unprivileged:1.27`.
-            zh-CN: 它运行的不是 `nginxinc/nginx-unprivileged:1.27`。
+            zh-CN: 容器运行的不是 `nginxinc/nginx-unprivileged:1.27`。
       - text:
           en: Its memory limit is $MEMORY
-          zh-CN: 它的内存限制是 $MEMORY
+          zh-CN: 内存限制为 $MEMORY
         goal:
           - *exists
           - objects: { kind: deployment, name: $APP, where: { 'spec.template.spec.containers[0].resources.limits.memory': { quantity: $MEMORY } } }
@@ -54,7 +54,7 @@ tasks:
             zh-CN: 第一个容器没有内存限制，或者数值不符。
       - text:
           en: Its root file system is read-only
-          zh-CN: 它的根文件系统是只读的
+          zh-CN: 根文件系统为只读
         goal:
           - *exists
           - &readOnly
@@ -94,11 +94,11 @@ tasks:
     hints:
       - text:
           en: Get the pod running first, and then add one item at a time. A volume is declared under the pod’s `volumes`, and mounted under the container’s `volumeMounts`.
-          zh-CN: 先让 Pod 运行起来，再一项一项地加。卷要在 Pod 的 `volumes` 里声明，再在容器的 `volumeMounts` 里挂载。
+          zh-CN: 先让 Pod 运行起来，再逐项添加配置。卷要在 Pod 的 `volumes` 里声明，再在容器的 `volumeMounts` 里挂载。
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可在此基础上修改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].restartCount': { min: 1 } } } }
         text:
           en: 'A container has exited, and its log says why. If nginx cannot write to `/tmp`, mount a volume with `emptyDir: {}` there.'
@@ -189,7 +189,7 @@ tasks:
 
 debrief:
   en: One image serves anywhere when its settings and passwords come from ConfigMaps and Secrets. Limits and a `securityContext` bound the harm that it can do.
-  zh-CN: 配置和密码都来自 ConfigMap 与 Secret，同一个镜像就能用于各种环境。资源限制和 `securityContext` 则约束它可能造成的破坏。
+  zh-CN: 配置和密码都来自 ConfigMap 与 Secret，同一个镜像就能用于各种环境。资源限制和 `securityContext` 则约束容器可能造成的破坏。
 ability:
   en: Write a Deployment with its settings, password and limits.
   zh-CN: 写出带配置、密码和资源限制的 Deployment。

@@ -22,7 +22,7 @@ setup:
 tasks:
   - ask:
       en: A colleague’s upgrade has broken the release `$APP` of the chart `bitnami/nginx`. Repair it with Helm, and install a second release for trying upgrades first. Use the empty file for values if you like.
-      zh-CN: 同事的一次升级弄坏了 Release `$APP`（Chart 是 `bitnami/nginx`）。请用 Helm 修复它，再安装一个 Release，以后先在那里试升级。需要的话，可以把值写在空文件里。
+      zh-CN: 同事的一次升级弄坏了 Release `$APP`（Chart 是 `bitnami/nginx`）。请用 Helm 修复它，再安装一个 Release，供以后试验升级。需要的话，可以把值写在空文件里。
     checklist:
       - text:
           en: '`$APP` has $COUNT pods again, and all are ready'
@@ -31,7 +31,7 @@ tasks:
           objects: { kind: deployment, name: $APP-nginx, where: { status.replicas: $COUNT, status.updatedReplicas: $COUNT, status.readyReplicas: $COUNT } }
       - text:
           en: The repair is a new revision, which asks for $COUNT pods
-          zh-CN: 修复产生了新的修订版本，要求 $COUNT 个 Pod
+          zh-CN: 修复产生了新的修订版本，副本数为 $COUNT
         goal:
           - objects: { kind: secrets, selector: 'owner=helm,name=$APP,status=deployed,version notin (1,2)' }
           - output: { of: helm get manifest $APP, contains: 'replicas: $COUNT' }
@@ -39,24 +39,24 @@ tasks:
           - en: The release `$APP` has no deployed revision after the bad one.
             zh-CN: 在有问题的修订版本之后，Release `$APP` 还没有部署新的修订版本。
           - en: The newest revision asks for another number of pods.
-            zh-CN: 最新的修订版本要求的 Pod 数量不对。
+            zh-CN: 最新的修订版本设置的 Pod 数量不正确。
       - text:
           en: The release `trial` runs in the namespace `staging`, with a Service of type ClusterIP
-          zh-CN: Release `trial` 运行在命名空间 `staging` 里，它的 Service 类型是 ClusterIP
+          zh-CN: Release `trial` 运行在命名空间 `staging` 里，且 Service 类型是 ClusterIP
         goal:
           - objects: { kind: secrets, namespace: staging, selector: 'owner=helm,name=trial,status=deployed' }
           - objects: { kind: deployment, name: trial-nginx, namespace: staging, where: { status.readyReplicas: { min: 1 } } }
           - output: { of: helm get manifest trial -n staging, contains: 'type: ClusterIP' }
         unmet:
           - en: The namespace `staging` has no release `trial`, or its installation failed.
-            zh-CN: 命名空间 `staging` 里还没有 Release `trial`，或者它安装失败了。
+            zh-CN: 命名空间 `staging` 里还没有 Release `trial`，或者安装失败了。
           - null
           - en: The release asks for another type of Service.
-            zh-CN: 这个 Release 要求的 Service 类型不对。
+            zh-CN: 这个 Release 的 Service 类型不正确。
     hints:
       - text:
           en: The history shows what the upgrade changed. Return to the revision before it, or upgrade with the right values.
-          zh-CN: 历史里能看到那次升级改了什么。可以回到它之前的修订版本，也可以用正确的值再升级一次。
+          zh-CN: 历史里能看到那次升级改了什么。可以回到升级前的修订版本，也可以用正确的值再升级一次。
       - when: { objects: { kind: deployment, name: $APP-nginx, where: { spec.replicas: 1 } } }
         text:
           en: '`$APP` asks for one pod, the chart’s default. An upgrade with `--set` forgets the earlier values, such as `replicaCount`.'
@@ -67,7 +67,7 @@ tasks:
           zh-CN: 加上 `-n staging --create-namespace`，就会安装到新建的命名空间里。
       - text:
           en: Select the Service in the view, and then its line with `type`, to find the value that sets it.
-          zh-CN: 在视图中选择 Service，再选中 `type` 所在的行，就能找到决定它的值。
+          zh-CN: 在视图中选择 Service，再选中 `type` 所在的行，就能找到对应的 Chart 配置值。
     solution:
       - &back
         run: helm rollback $APP 1
@@ -88,7 +88,7 @@ tasks:
 
 debrief:
   en: Repair a release with Helm, because it knows nothing of changes made with kubectl. A second release of the same chart lets you try an upgrade where it harms nobody.
-  zh-CN: Release 要用 Helm 来修，因为它不知道 kubectl 做过的改动。用同一个 Chart 另装一个 Release，就能先试升级，不影响任何人。
+  zh-CN: Release 要用 Helm 来修复，因为 Helm 不知道 kubectl 做过的改动。用同一个 Chart 另装一个 Release，就能先试验升级，不影响任何人。
 ability:
   en: Undo a bad upgrade with Helm, and install a chart a second time.
   zh-CN: 用 Helm 撤销有问题的升级，并把同一个 Chart 再安装一份。

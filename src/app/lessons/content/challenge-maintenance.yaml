@@ -26,7 +26,7 @@ setup:
 tasks:
   - ask:
       en: The Deployment `$APP` (label `app=$APP`) always needs $COUNT ready pods. You may scale it. Protect it, repair the NotReady node (you can log in with ssh), and get $NODE ready for a new kernel.
-      zh-CN: Deployment `$APP`（标签为 `app=$APP`）始终需要 $COUNT 个就绪的 Pod，副本数可以调整。请保护好它，修好 NotReady 的节点（可以用 ssh 登录），并让 $NODE 做好更换内核的准备。
+      zh-CN: Deployment `$APP`（标签为 `app=$APP`）始终需要 $COUNT 个就绪的 Pod，副本数可以调整。请保护好这个应用，修好 NotReady 的节点（可以用 ssh 登录），并让 $NODE 做好更换内核的准备。
     checklist:
       - text:
           en: All four nodes are Ready
@@ -50,7 +50,7 @@ tasks:
             zh-CN: 测试尝试腾空所有节点，之后就绪的 Pod 不足 $COUNT 个。需要用干扰预算来保证这个数量。
       - text:
           en: Its budget still allows an eviction
-          zh-CN: 它的干扰预算仍然允许驱逐 Pod
+          zh-CN: 干扰预算仍然允许驱逐 Pod
         needs: [2]
         goal:
           objects: { kind: pdb, where: { status.expectedPods: { min: 1 }, status.disruptionsAllowed: 0 }, count: 0 }
@@ -71,15 +71,15 @@ tasks:
     hints:
       - text:
           en: Repair the broken node first. Then write a PodDisruptionBudget, make room in it, and drain $NODE.
-          zh-CN: 先修好出故障的节点。然后写一个 PodDisruptionBudget，给它留出余量，再腾空 $NODE。
+          zh-CN: 先修好出故障的节点。然后写一个 PodDisruptionBudget，留出余量，再腾空 $NODE。
       - when: { objects: { kind: node, name: node-4, where: { 'status.conditions[type=Ready].status': Unknown } } }
         text:
           en: 'Log in to the node that is NotReady, and check its kubelet: `$ ssh node-4 systemctl status kubelet`'
-          zh-CN: 登录那个 NotReady 的节点，查看它的 kubelet：`$ ssh node-4 systemctl status kubelet`
+          zh-CN: 登录那个 NotReady 的节点，查看 kubelet 的状态：`$ ssh node-4 systemctl status kubelet`
       - when: { objects: { kind: pdb, count: 0 } }
         text:
           en: 'This prints a budget to start from: `$ kubectl create pdb $APP --selector=app=$APP --min-available=1 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份干扰预算的清单，可以在它的基础上改：`$ kubectl create pdb $APP --selector=app=$APP --min-available=1 --dry-run=client -o yaml`
+          zh-CN: 可以先用这条命令生成干扰预算的 YAML，再按需修改：`$ kubectl create pdb $APP --selector=app=$APP --min-available=1 --dry-run=client -o yaml`
       - when: { objects: { kind: pdb, where: { status.expectedPods: 0 } } }
         text:
           en: 'The budget selects no pod. Its `selector` needs `matchLabels: {app: $APP}`.'
@@ -91,7 +91,7 @@ tasks:
       - when: { objects: { kind: deployment, name: $APP, where: { spec.replicas: { max: $COUNT } } } }
         text:
           en: With only $COUNT replicas, none can be spared. Scale the Deployment up.
-          zh-CN: 只有 $COUNT 个副本时，一个也不能驱逐。给 Deployment 扩容。
+          zh-CN: 只有 $COUNT 个副本时，一个 Pod 也不能驱逐。请给 Deployment 扩容。
       - when: { objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: $NODE } } }
         text:
           en: A cordon alone moves no pod. Type `$ kubectl drain $NODE --ignore-daemonsets`

@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：把 $APP 交给 Operator
 about:
   en: Let an operator run a site, and find one of its requests in the cluster’s logs.
-  zh-CN: 让 Operator 替你运行一个网站，再从集群日志里找到它收到的一次请求。
+  zh-CN: 让 Operator 替你运行一个网站，再从集群日志里找到网站收到的一次请求。
 cluster:
   nodes: 2
 view: apps
@@ -28,7 +28,7 @@ setup:
 tasks:
   - ask:
       en: The cluster knows the kind Website, but no add-on runs yet. Have an operator run the site `$APP`, and collect its logs. Then request `http://$APP/?$WORD` from the pod `client`.
-      zh-CN: 集群已经支持 Website 这种资源，但还没有运行任何附加组件。让 Operator 运行网站 `$APP`，并收集它的日志。然后从 Pod `client` 访问 `http://$APP/?$WORD`。
+      zh-CN: 集群已经支持 Website 这种资源，但还没有运行任何附加组件。让 Operator 运行网站 `$APP`，并收集网站的日志。然后从 Pod `client` 访问 `http://$APP/?$WORD`。
     checklist:
       - text:
           en: The Website `$APP` reports $COUNT ready replicas
@@ -40,12 +40,12 @@ tasks:
         unmet:
           - null
           - en: It asks for another number of replicas.
-            zh-CN: 它要求的副本数不符。
+            zh-CN: 设置的副本数不符。
           - en: Its status does not show that number. Check that the operator and the site’s pods run.
-            zh-CN: 它的状态还没有显示这个数量。请检查 Operator 和网站的 Pod 是否在运行。
+            zh-CN: Website 的状态还没有显示这个数量。请检查 Operator 和网站的 Pod 是否在运行。
       - text:
           en: All its pods run `nginx:1.28`
-          zh-CN: 它的 Pod 全都运行 `nginx:1.28`
+          zh-CN: 网站的 Pod 全都运行 `nginx:1.28`
         needs: [1]
         goal:
           objects: { kind: pods, selector: website=$APP, where: { 'spec.containers[*].image': { contains: 'nginx:1.28' } }, every: true }
@@ -68,7 +68,7 @@ tasks:
     hints:
       - text:
           en: You write only one object. `website-crd.yaml` gives its group, version and fields, and the other two files are the add-ons.
-          zh-CN: 你只需要写一个对象。它的 API 组、版本和字段见 `website-crd.yaml`，另外两个文件是附加组件。
+          zh-CN: 你只需要写一个对象。该对象的 API 组、版本和字段见 `website-crd.yaml`，另外两个文件是附加组件。
       - when: { objects: { kind: websites, name: $APP, count: 0 } }
         text:
           en: 'Start with `apiVersion: demo.wheelhouse.dev/v1` and `kind: Website`. Its `spec` takes `image` and `replicas`.'
@@ -122,5 +122,5 @@ debrief:
   zh-CN: 附加组件就是为整个集群服务的普通 Pod。你只需声明 Website、把日志打印到 stdout，剩下的交给 Operator 和 Fluentd。
 ability:
   en: Run a site with an operator, and find its requests in the cluster’s logs.
-  zh-CN: 用 Operator 运行网站，并在集群日志里找到它的请求。
+  zh-CN: 用 Operator 运行网站，并在集群日志里找到网站收到的请求。
 docs: /docs/concepts/extend-kubernetes/api-extension/custom-resources/

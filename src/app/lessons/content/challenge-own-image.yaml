@@ -67,15 +67,15 @@ tasks:
           - objects: { kind: pod, name: $APP, where: { 'spec.volumes[*].configMap': { exists: false } } }
         unmet:
           - en: The test started a copy of the pod. It gave no page on port 80.
-            zh-CN: 测试启动了这个 Pod 的副本，它的 80 端口没有返回网页。
+            zh-CN: 测试启动了这个 Pod 的副本，但其 80 端口没有返回网页。
           - en: A copy of the pod served another page, such as nginx’s own. Check the destination of `COPY` or `ADD`. Then build and push a new tag, and recreate the pod with it.
-            zh-CN: 这个 Pod 的副本返回的是别的网页，比如 nginx 自带的欢迎页。请检查 `COPY` 或 `ADD` 的目标目录，再换一个标签构建、推送，并用它重建 Pod。
+            zh-CN: 这个 Pod 的副本返回的是别的网页，比如 nginx 自带的欢迎页。请检查 `COPY` 或 `ADD` 的目标目录，再换一个镜像标签构建、推送，并用新镜像重建 Pod。
           - en: The pod gets files from a ConfigMap. They belong in the image.
-            zh-CN: Pod 的文件来自 ConfigMap，它们应该放在镜像里。
+            zh-CN: Pod 的文件来自 ConfigMap，请改为放在镜像里。
     hints:
       - text:
           en: 'Work down the list: write the Dockerfile, build it, try the image with Docker, and then get it to the cluster.'
-          zh-CN: 按清单的顺序来：写 Dockerfile，构建，先用 Docker 试运行，再把镜像部署到集群。
+          zh-CN: 按检查项的顺序来：写 Dockerfile，构建，先用 Docker 试运行，再把镜像部署到集群。
       - when: { output: { of: docker images -q student/$APP, equals: '' } }
         text:
           en: 'Two lines are enough: `FROM` with the base image, and `ADD` with the file and its folder. Then type `$ docker build -t student/$APP:v1 .`'

@@ -37,12 +37,12 @@ tasks:
           - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, every: true }
       - text:
           en: They come back when they are all deleted
-          zh-CN: 全部删除后，它们能自动重建
+          zh-CN: 全部删除后，Pod 能自动重建
         after: [kubectl delete pods -l app=$APP]
         goal: *ready
         unmet:
           - en: The test deleted them, and did not get $COUNT ready pods back.
-            zh-CN: 测试删除了它们，之后没有恢复到 $COUNT 个就绪的 Pod。
+            zh-CN: 测试删除了这些 Pod，之后就绪的 Pod 没有恢复到 $COUNT 个。
       - text:
           en: Scaled to five, one pod would find no node with enough CPU
           zh-CN: 如果扩容到五个，会有一个 Pod 因 CPU 不足而找不到节点
@@ -54,25 +54,25 @@ tasks:
           - objects: { kind: pods, selector: app=$APP, count: { max: 5 } }
         unmet:
           - en: The test scaled to five, and all five pods got a node.
-            zh-CN: 测试扩容到五个，结果五个 Pod 都分到了节点。
+            zh-CN: 测试扩容到五个副本，结果五个 Pod 都分到了节点。
           - en: The test tried to scale Deployment `$APP` to five. Fewer than four pods ran.
-            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，运行起来的 Pod 不到四个。
+            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个副本，但运行起来的 Pod 不到四个。
           - en: The test tried to scale Deployment `$APP` to five. No pod lacked CPU on all four nodes.
-            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个，但没有哪个 Pod 是因为四个节点的 CPU 都不够而无法调度。
+            zh-CN: 测试尝试把 Deployment `$APP` 扩容到五个副本，但没有哪个 Pod 是因为四个节点的 CPU 都不够而无法调度。
           - en: The test scaled to five, and found more than five pods. Is an update of the Deployment stuck?
-            zh-CN: 测试扩容到五个，却发现 Pod 不止五个。Deployment 的更新是不是卡住了？
+            zh-CN: 测试扩容到五个副本，却发现 Pod 不止五个。Deployment 的更新是不是卡住了？
     hints:
       - text:
           en: The scheduler adds up requests. Which amount fits into 4 CPUs once, but not twice?
-          zh-CN: 调度器会把资源请求加起来。多大的请求值，4 个 CPU 放得下一份，却放不下两份？
+          zh-CN: 调度器会把资源请求加起来。请求值设为多少，4 个 CPU 才只够一个 Pod 用，而不够两个？
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
           en: 'There is no Deployment named `$APP` yet. This prints one to start from: `$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`'
-          zh-CN: 还没有名为 `$APP` 的 Deployment。这条命令会打印一份清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`
+          zh-CN: 还没有名为 `$APP` 的 Deployment。这条命令会打印一份清单，可在此基础上修改：`$ kubectl create deployment $APP --image=$IMAGE --dry-run=client -o yaml`
       - when: { objects: { kind: deployment, name: $APP, where: { spec.template.metadata.labels.app: { not: $APP } } } }
         text:
           en: 'The pod template lacks the label `app: $APP`. The `selector` needs it too, and cannot be changed, so delete the Deployment before you apply the file again.'
-          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写它，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
+          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写这个标签，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
       - when: { objects: { kind: deployment, name: $APP, where: { spec.replicas: { not: $COUNT } } } }
         text:
           en: The number of pods is `replicas`, directly under `spec`.
@@ -80,7 +80,7 @@ tasks:
       - when: { objects: { kind: pods, where: { 'status.conditions[type=PodScheduled].status': 'False' } } }
         text:
           en: A pod fits on no node. Lower its request, or delete other pods that take up the room.
-          zh-CN: 有 Pod 在哪个节点都放不下。调低它的资源请求，或者删掉占着资源的其他 Pod。
+          zh-CN: 有 Pod 在哪个节点都放不下。请调低资源请求，或者删掉占着资源的其他 Pod。
       - when: { objects: { kind: deployment, name: $APP } }
         text:
           en: 'The request belongs to the container, beside `image`: `resources: {requests: {cpu: "3"}}`'
@@ -134,7 +134,7 @@ tasks:
 
 debrief:
   en: A Deployment stores how many pods you want, and its controllers restore that number. The requests in its template decide how many of them fit on a node.
-  zh-CN: Deployment 记下你要多少个 Pod，控制器负责恢复到这个数量。模板里的资源请求则决定一个节点能放下几个。
+  zh-CN: Deployment 记下你要多少个 Pod，控制器负责维持这个数量。模板里的资源请求则决定一个节点能放下几个 Pod。
 ability:
   en: Write a Deployment whose requests decide how its pods share nodes.
   zh-CN: 写出 Deployment，并用资源请求决定 Pod 如何分布在节点上。

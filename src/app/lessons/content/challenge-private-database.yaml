@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：不让外人碰数据库
 about:
   en: Publish an application, and let nobody else near its database.
-  zh-CN: 对外发布应用程序，同时不让其他任何 Pod 访问它的数据库。
+  zh-CN: 对外发布应用程序，同时不让其他任何 Pod 访问其数据库。
 view: { name: network, section: overview }
 
 files:
@@ -44,7 +44,7 @@ tasks:
           connects: { from: app=$APP, to: $DB, port: 5432, reaches: app=$DB }
       - text:
           en: No other pod can, even a new one or one in another namespace
-          zh-CN: 其他 Pod 都连不上它，包括新建的和其他命名空间里的
+          zh-CN: 其他 Pod 都连不上数据库，新建的和其他命名空间里的也不例外
         needs: [2]
         after:
           - kubectl run test-stranger --image=nginx:1.27-alpine
@@ -58,7 +58,7 @@ tasks:
           - en: The test tried old and new pods without `app=$APP`. At least one got through. Check which pods a policy protects, and whom each of its rules admits.
             zh-CN: 测试用不带 `app=$APP` 标签的新旧 Pod 尝试连接，至少有一个没被拦住。请检查策略保护的是哪些 Pod，每条规则又放行了谁。
           - en: The test started a pod with `app=$APP` in another namespace. It got through.
-            zh-CN: 测试在另一个命名空间里启动了带 `app=$APP` 标签的 Pod，它没被拦住。
+            zh-CN: 测试在另一个命名空间里启动了带 `app=$APP` 标签的 Pod，其连接没有被拦截。
       - text:
           en: The database cannot connect to the internet
           zh-CN: 数据库不能连接互联网
@@ -68,11 +68,11 @@ tasks:
           - connects: { from: app=$DB, to: 188.184.67.127, port: 5432, blocked: true }
         unmet:
           - en: No NetworkPolicy blocks its connections to port 80 on the internet.
-            zh-CN: 没有 NetworkPolicy 拦截它发往互联网 80 端口的连接。
+            zh-CN: 没有 NetworkPolicy 拦截数据库发往互联网 80 端口的连接。
           - en: No NetworkPolicy blocks its connections to port 443 on the internet.
-            zh-CN: 没有 NetworkPolicy 拦截它发往互联网 443 端口的连接。
+            zh-CN: 没有 NetworkPolicy 拦截数据库发往互联网 443 端口的连接。
           - en: No NetworkPolicy blocks its connections to port 5432 on the internet.
-            zh-CN: 没有 NetworkPolicy 拦截它发往互联网 5432 端口的连接。
+            zh-CN: 没有 NetworkPolicy 拦截数据库发往互联网 5432 端口的连接。
     hints:
       - text:
           en: You need two Services and a NetworkPolicy, separated by lines of `---`. Test a connection with `$ kubectl exec stranger -- nc -zv -w 2 $DB 5432`
@@ -84,7 +84,7 @@ tasks:
       - when: { objects: { kind: service, name: $DB, count: 0 } }
         text:
           en: 'The name `$DB` needs a Service. This prints one: `$ kubectl create service clusterip $DB --tcp=5432 --dry-run=client -o yaml`'
-          zh-CN: 要用 `$DB` 这个名字，就得有同名的 Service。这条命令会打印一份：`$ kubectl create service clusterip $DB --tcp=5432 --dry-run=client -o yaml`
+          zh-CN: 要用 `$DB` 这个名字，就得有同名的 Service。这条命令会打印一份清单：`$ kubectl create service clusterip $DB --tcp=5432 --dry-run=client -o yaml`
       - when: { objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: $DB }, count: 0 } }
         text:
           en: 'A NetworkPolicy has `apiVersion: networking.k8s.io/v1`. Its `podSelector` names the pods to protect, here with `matchLabels: {app: $DB}`.'
@@ -96,7 +96,7 @@ tasks:
       - when: { objects: { kind: networkpolicies, where: { 'spec.policyTypes[*]': Egress }, count: 0 } }
         text:
           en: A direction that is in `policyTypes` but has no rules is closed. List both `Ingress` and `Egress`.
-          zh-CN: 某个方向写进了 `policyTypes` 却没有规则，就会被完全关闭。把 `Ingress` 和 `Egress` 都写上。
+          zh-CN: 某个方向写进了 `policyTypes` 却没有规则，该方向的流量就会全部被拦截。把 `Ingress` 和 `Egress` 都写上。
       - when: { objects: { kind: networkpolicies, where: { 'spec.ingress[1].ports': { exists: true }, 'spec.ingress[1].from': { exists: false } } } }
         text:
           en: With a dash of its own, `ports` is a second rule, which admits everybody on that port. Remove the dash, so that `ports` lines up with `from`.
@@ -205,8 +205,8 @@ tasks:
 
 debrief:
   en: A Service makes pods easy to find, but does not decide who may connect. A NetworkPolicy does, by labels and for each direction, so it also covers pods that do not exist yet.
-  zh-CN: Service 让 Pod 容易被找到，但不管谁可以连接。这由 NetworkPolicy 按标签、分方向来规定，所以对以后创建的 Pod 同样有效。
+  zh-CN: Service 让 Pod 容易被找到，但不限制谁可以连接。这由 NetworkPolicy 按标签、分方向来规定，所以对以后创建的 Pod 同样有效。
 ability:
   en: Publish an application, and keep everyone else away from its database.
-  zh-CN: 发布应用，同时不让别人连上它的数据库。
+  zh-CN: 发布应用，同时不让别人连上其数据库。
 docs: /docs/concepts/services-networking/network-policies/

@@ -89,7 +89,7 @@ tasks:
       - when: { objects: { kind: pod, name: trial } }
         text:
           en: If the image is wrong, build and push it with a new tag, because a node keeps the old one. Then delete `trial` and run it again.
-          zh-CN: 如果镜像有错，换一个镜像标签重新构建、推送，因为节点上还留着旧镜像。然后删掉 `trial` 重新运行。
+          zh-CN: 如果镜像有错，换一个镜像标签重新构建、推送，因为节点上还留着旧镜像。然后删掉 `trial`，重新运行。
     solution:
       - &build
         run: docker build -t student/$APP:v1 .
@@ -146,13 +146,13 @@ tasks:
             count: 1
       - text:
           en: It runs on `node-1`, which has the label `disk=ssd`
-          zh-CN: 它运行在带 `disk=ssd` 标签的 `node-1` 上
+          zh-CN: 数据库运行在带 `disk=ssd` 标签的 `node-1` 上
         needs: [1]
         goal:
           objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, every: true }
       - text:
           en: Its password comes from a Secret
-          zh-CN: 它的密码来自 Secret
+          zh-CN: 密码来自 Secret
         needs: [1]
         goal:
           - objects: { kind: pods, selector: app=db, where: { 'spec.containers[*].env[name=POSTGRES_PASSWORD].value': { matches: '^(\$\(.*\))?$' } }, every: true }
@@ -169,7 +169,7 @@ tasks:
           connects: { from: run=client, to: db, port: 5432, reaches: app=db }
       - text:
           en: Its data is on a PersistentVolumeClaim
-          zh-CN: 它的数据保存在 PVC 上
+          zh-CN: 数据保存在 PVC 上
         needs: [1, 4]
         after:
           - kubectl exec service/db -- sh -c 'echo kept > /var/lib/postgresql/data/test-note'
@@ -190,7 +190,7 @@ tasks:
           - en: The pod has a claim, but no mount at `/var/lib/postgresql/data`.
             zh-CN: Pod 有 PVC，但没有在 `/var/lib/postgresql/data` 挂载卷。
           - en: The test saved a file in the data folder and replaced the pod. The file was gone.
-            zh-CN: 测试在数据目录里保存文件，再重建 Pod，文件不见了。
+            zh-CN: 测试在数据目录里保存文件，再重建 Pod，结果文件丢失了。
           - en: The pod uses a `hostPath`, whose files stay on one node.
             zh-CN: Pod 使用了 `hostPath`，里面的文件只留在一个节点上。
     hints:
@@ -204,7 +204,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=db, where: { 'status.containerStatuses[*].ready': false } } }
         text:
           en: Read the pod’s events and log. After you correct a StatefulSet, delete its broken pod, because it waits for that pod to become ready.
-          zh-CN: 看看 Pod 的事件和日志。改好 StatefulSet 之后要删掉出错的 Pod，否则它会一直等那个 Pod 就绪。
+          zh-CN: 看看 Pod 的事件和日志。改好 StatefulSet 之后要删掉出错的 Pod，否则控制器会一直等那个 Pod 就绪。
       - when: { objects: { kind: service, name: db, count: 0 } }
         text:
           en: The name `db` comes from a Service that selects `app=db`, with port 5432.
@@ -343,7 +343,7 @@ tasks:
     checklist:
       - text:
           en: At least one of its pods is ready, and those that run have `DB_HOST=db`
-          zh-CN: 它至少有一个 Pod 已就绪，运行中的 Pod 都设置了 `DB_HOST=db`
+          zh-CN: 至少有一个 Pod 已就绪，运行中的 Pod 都设置了 `DB_HOST=db`
         goal:
           - objects:
               kind: pods
@@ -353,7 +353,7 @@ tasks:
         unmet:
           - null
           - en: In a running pod, `DB_HOST` is missing or has another value.
-            zh-CN: 有运行中的 Pod 没有设置 `DB_HOST`，或者它的值不对。
+            zh-CN: 有运行中的 Pod 没有设置 `DB_HOST`，或者取值不正确。
       - text:
           en: A load balancer offers it on port 80
           zh-CN: 通过负载均衡器的 80 端口对外提供服务
@@ -366,7 +366,7 @@ tasks:
             zh-CN: Service 还没有外部 IP。
       - text:
           en: An autoscaler measures its CPU, and allows up to $MAX pods
-          zh-CN: 自动扩缩器能测到它的 CPU，最多扩到 $MAX 个 Pod
+          zh-CN: 自动扩缩器能测到 CPU 用量，最多扩到 $MAX 个 Pod
         waits: true
         goal:
           - objects: { kind: horizontalpodautoscalers, where: { spec.scaleTargetRef.name: $APP } }
@@ -380,7 +380,7 @@ tasks:
           - en: The autoscaler has another maximum.
             zh-CN: 自动扩缩器的最大副本数不符。
           - en: The autoscaler has no CPU reading yet. For that, the pods must run and request CPU.
-            zh-CN: 自动扩缩器还没测到 CPU。Pod 必须在运行，并且设置了 CPU 请求。
+            zh-CN: 自动扩缩器还没测到 CPU 用量。Pod 必须在运行，并且设置了 CPU 请求。
       - text:
           en: Ten or more visitors a second come, and all are answered
           zh-CN: 每秒至少有十个访客请求，全部得到响应
@@ -477,11 +477,11 @@ tasks:
         fails: 1
     learned:
       en: 'You are live. Leave the visitors on: from now on, they notice every mistake.'
-      zh-CN: 服务上线了。访客流量不要停：从现在起，任何失误访客都会察觉。
+      zh-CN: 服务上线了。访客流量不要停：从现在起，一有失误，访客就会察觉。
 
   - ask:
       en: Add the word `$TAG` to `index.html`, and release it as `student/$APP:$TAG` while the visitors keep coming. No request may fail. If some do, repair the Deployment and roll it out again.
-      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，保持访客流量不停，发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有，就改好 Deployment，再滚动更新一次。
+      zh-CN: 在 `index.html` 里加上 `$TAG` 这个词，在不中断访客流量的情况下发布为 `student/$APP:$TAG`。不能有任何请求失败；如果有请求失败，就改好 Deployment，再滚动更新一次。
     checklist:
       - text:
           en: The Deployment asks for the new image
@@ -493,7 +493,7 @@ tasks:
             zh-CN: Deployment 里写的还不是 `student/$APP:$TAG`。
       - text:
           en: All its pods run it, and are ready
-          zh-CN: 它的 Pod 全都运行新镜像，并且已就绪
+          zh-CN: 所有 Pod 都运行新镜像，并且已就绪
         waits: true
         needs: [1]
         goal:
@@ -507,7 +507,7 @@ tasks:
             zh-CN: 有 Pod 用的是别的镜像或尚未就绪，或者一个 Pod 也没有。
       - text:
           en: Their page has the word `$TAG`
-          zh-CN: 它们的网页里有 `$TAG` 这个词
+          zh-CN: Pod 的网页里有 `$TAG` 这个词
         needs: [2]
         goal:
           exec: { selector: app=$APP, command: cat /www/index.html, matches: (?i)$TAG }
@@ -528,7 +528,7 @@ tasks:
         goal: *noFailure
         unmet:
           - en: The test rolled the Deployment out again, and requests failed. Can a new pod answer as soon as an old one goes?
-            zh-CN: 测试让 Deployment 又滚动更新了一次，有请求失败。旧 Pod 停止时，新 Pod 已经能响应了吗？
+            zh-CN: 测试让 Deployment 又滚动更新了一次，期间有请求失败。旧 Pod 停止时，新 Pod 已经能响应了吗？
     hints:
       - text:
           en: Read `start.sh` again. How long after its start can a container answer, and how would Kubernetes know?
@@ -540,7 +540,7 @@ tasks:
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': { matches: ImagePull } } } }
         text:
           en: A pod cannot pull its image. Check that it names `student/$APP:$TAG`, and that you have built and pushed exactly that.
-          zh-CN: 有 Pod 拉取不到镜像。检查它写的是不是 `student/$APP:$TAG`，以及你是否用这个名字构建并推送过。
+          zh-CN: 有 Pod 拉取不到镜像。请检查镜像名是不是 `student/$APP:$TAG`，以及你是否用这个名字构建并推送过。
       - when: { traffic: { service: $APP, failed: { min: 1 }, seconds: 120 } }
         text:
           en: After the repair, keep playing until the last failure is two minutes old.
@@ -623,7 +623,7 @@ tasks:
 
   - ask:
       en: Prepare `$APP` for the loss of a node. Then power off `node-2` or `node-3`, whichever runs one of its pods. If the service stays down, power the node on, repair, and try again.
-      zh-CN: 先让 `$APP` 经得起节点故障，再从 `node-2` 和 `node-3` 中选一个运行着它的 Pod 的节点，给它断电。如果服务一直不恢复，就重新通电，改好后重来。
+      zh-CN: 先让 `$APP` 经得起节点故障，再给 `node-2` 或 `node-3` 断电（选运行着该应用 Pod 的那个）。如果服务一直不恢复，就重新通电，改好后重来。
     passing: true
     checklist:
       - text:
@@ -713,11 +713,11 @@ tasks:
         fails: 4
     learned:
       en: 'Until the cluster noticed the loss, requests to that node’s pod could fail. Then the other pods took them all. The database is still one pod on `node-1`: to keep serving without that node, it would need replication.'
-      zh-CN: 集群发现节点失联之前，发往那个 Pod 的请求可能失败；之后就全由其他 Pod 接手了。数据库仍然只有 `node-1` 上的一个 Pod，要在这个节点故障时继续服务，还得配置主从复制。
+      zh-CN: 集群发现节点失联之前，发往失联 Pod 的请求可能失败；之后请求就全由其他 Pod 处理。数据库仍然只有 `node-1` 上的一个 Pod，要在这个节点故障时继续服务，还得配置主从复制。
 
 debrief:
   en: Kubernetes keeps a service up only as far as you have described it. State goes on a volume, a probe says when a pod can answer, and replicas run on more than one node.
-  zh-CN: 你描述到什么程度，Kubernetes 就保障到什么程度。状态放在卷上，用探针说明 Pod 何时能响应，副本分散到多个节点。
+  zh-CN: 你描述到什么程度，Kubernetes 就保障到什么程度。状态放在卷上，用探针说明 Pod 何时能响应，把副本分散到多个节点。
 ability:
   en: Take a service with a database from a Dockerfile through an update and a node failure.
   zh-CN: 从 Dockerfile 起步搭好带数据库的服务，让它经受住更新和节点故障。

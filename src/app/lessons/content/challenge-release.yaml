@@ -58,7 +58,7 @@ tasks:
             zh-CN: 还没有自动扩缩器算出 `$APP` 的 CPU 百分比。
       - text:
           en: At $COUNT pods, all stay ready if a new version starts but never listens
-          zh-CN: 只有 $COUNT 个 Pod 时，即使新版本启动后一直不监听端口，它们也都保持就绪
+          zh-CN: 只有 $COUNT 个 Pod 时，即使新版本启动后一直不监听端口，旧 Pod 也都保持就绪
         needs: [1]
         after:
           # The test runs at the minimum. The autoscaler would restore a recent higher number.
@@ -72,7 +72,7 @@ tasks:
           - objects: { kind: pods, selector: 'app=$APP,release!=broken', where: *ready, count: { min: $COUNT } }
         unmet:
           - en: The test released such a version, but no pod of it was created.
-            zh-CN: 测试发布了这样一个版本，但它的 Pod 一个也没有创建。
+            zh-CN: 测试发布了这样一个版本，但新版本的 Pod 一个也没有创建。
           - en: The test released such a version at $COUNT pods, and lost ready old pods.
             zh-CN: 测试在只有 $COUNT 个 Pod 时发布了这样一个版本，就绪的旧 Pod 变少了。
     hints:
@@ -82,11 +82,11 @@ tasks:
       - when: { objects: { kind: deployment, name: $APP, count: 0 } }
         text:
           en: 'There is no Deployment named `$APP` yet. This prints one to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 还没有名为 `$APP` 的 Deployment。这条命令会打印一份清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          zh-CN: 还没有名为 `$APP` 的 Deployment。这条命令会打印一份清单，可在此基础上修改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
       - when: { objects: { kind: deployment, name: $APP, where: { spec.template.metadata.labels.app: { not: $APP } } } }
         text:
           en: 'The pod template lacks the label `app: $APP`. The `selector` needs it too, and cannot be changed, so delete the Deployment before you apply the file again.'
-          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写它，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
+          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写这个标签，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
       - when: { objects: { kind: hpa, count: 0 } }
         text:
           en: 'Once the Deployment exists, this prints an autoscaler: `$ kubectl autoscale deployment $APP --min=$COUNT --max=$MOST --cpu=50% --dry-run=client -o yaml`'
@@ -186,7 +186,7 @@ tasks:
 
 debrief:
   en: An autoscaler needs a CPU request to measure against. A rollout is safe when a readiness probe tells good pods from bad ones, and `maxUnavailable` keeps the old ones until then.
-  zh-CN: 自动扩缩器要以 CPU 请求为基准才能算出利用率。就绪探针分辨新 Pod 的好坏，`maxUnavailable` 在确认之前留住旧 Pod，两者配合，更新才安全。
+  zh-CN: 自动扩缩器要以 CPU 请求为基准才能算出利用率。就绪探针分辨新 Pod 的好坏，`maxUnavailable` 在新 Pod 就绪前保留旧 Pod，两者配合，更新才安全。
 ability:
   en: Write a Deployment that scales by itself and survives a broken version.
   zh-CN: 写出能自动扩缩、也不怕坏版本的 Deployment。

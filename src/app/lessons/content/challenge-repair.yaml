@@ -108,17 +108,17 @@ tasks:
           - connects: { from: 'run in (stranger, test-stranger)', to: $APP, port: 80, blocked: true }
         unmet:
           - en: The test started a new pod. No NetworkPolicy kept it out.
-            zh-CN: 测试启动了一个新 Pod，没有 NetworkPolicy 拦住它。
+            zh-CN: 测试启动了一个新 Pod，但没有 NetworkPolicy 拦截它的连接。
           - en: No NetworkPolicy keeps `stranger` out.
             zh-CN: 没有 NetworkPolicy 拦住 `stranger`。
     hints:
       - text:
           en: 'Follow a pod’s life: does it have a node, does its container start, and does a request reach it? `describe` shows each object’s settings and events.'
-          zh-CN: 按 Pod 的启动过程排查：有没有节点，容器有没有启动，请求能不能到达。`describe` 会显示每个对象的配置和事件。
+          zh-CN: 按 Pod 的启动过程排查：有没有分到节点，容器有没有启动，请求能不能到达。`describe` 会显示每个对象的配置和事件。
       - when: { objects: { kind: pods, selector: app=$APP, where: { spec.nodeName: { exists: false } } } }
         text:
           en: The pods ask for a node label that no node has. Give it to a node, or remove the `nodeSelector` with `$ kubectl edit deployment $APP`
-          zh-CN: 没有哪个节点带有 Pod 要求的标签。给某个节点加上，或者用 `$ kubectl edit deployment $APP` 去掉 `nodeSelector`。
+          zh-CN: 没有哪个节点带有 Pod 要求的标签。请给某个节点加上该标签，或者用 `$ kubectl edit deployment $APP` 去掉 `nodeSelector`。
       - when: { objects: { kind: pods, where: { 'status.containerStatuses[*].state.waiting.reason': CreateContainerConfigError } } }
         text:
           en: A variable comes from the key `$KEY` of the ConfigMap `settings`. The ConfigMap must exist, and have that key.
@@ -134,7 +134,7 @@ tasks:
       - when: { objects: { kind: networkpolicies, count: 0 } }
         text:
           en: Without a NetworkPolicy, anybody gets in. Write one that selects `app=$APP` and admits only `run=customer`.
-          zh-CN: 没有 NetworkPolicy，谁都能进来。写一条策略，选中 `app=$APP`，只放行 `run=customer`。
+          zh-CN: 没有 NetworkPolicy 时，任何 Pod 都能连接。写一条策略，选中 `app=$APP`，只放行 `run=customer`。
     solution:
       - &node { run: kubectl label node node-1 disk=ssd }
       - &fix

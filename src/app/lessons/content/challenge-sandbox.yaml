@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：管住失控的脚本
 about:
   en: Write a pod whose cgroup and PID 1 keep careless scripts in check.
-  zh-CN: 写一个 Pod，用它的 cgroup 和 PID 1 管住可能失控的脚本。
+  zh-CN: 写一个 Pod，借助 cgroup 和 PID 1 管住可能失控的脚本。
 cluster:
   nodes: 1
 view: node
@@ -22,7 +22,7 @@ files:
 tasks:
   - ask:
       en: People will run careless scripts in a pod named `$APP`. Write it, with one `busybox:1.36` container that only waits, for example with `sleep 1d`.
-      zh-CN: 有人要在名为 `$APP` 的 Pod 里运行一些可能失控的脚本。请写出这个 Pod：只有一个 `busybox:1.36` 容器，它只需一直等待，比如运行 `sleep 1d`。
+      zh-CN: 有人要在名为 `$APP` 的 Pod 里运行一些可能失控的脚本。请写出这个 Pod：只有一个 `busybox:1.36` 容器，容器只需一直等待，比如运行 `sleep 1d`。
     checklist:
       - text:
           en: Pod `$APP` is ready, and cannot see the node’s processes
@@ -33,10 +33,10 @@ tasks:
         unmet:
           - null
           - en: It does not run `busybox:1.36`.
-            zh-CN: 它运行的不是 `busybox:1.36`。
+            zh-CN: 容器运行的不是 `busybox:1.36`。
       - text:
           en: Its `cpu.max` allows $PERCENT % of one CPU
-          zh-CN: 它的 `cpu.max` 只允许使用一个 CPU 的 $PERCENT%
+          zh-CN: 容器的 `cpu.max` 只允许使用一个 CPU 的 $PERCENT%
         needs: [1]
         goal:
           - output: { of: kubectl exec $APP -- cat /sys/fs/cgroup/cpu.max, matches: '^$PERCENT(000) 100000$' }
@@ -45,7 +45,7 @@ tasks:
             zh-CN: '`cpu.max` 里的配额（第一项）应当是周期（第二项）的 $PERCENT%。'
       - text:
           en: The kernel kills it if it needs more than $MEMORY
-          zh-CN: 内存超过 $MEMORY 时，内核会杀死它
+          zh-CN: 内存超过 $MEMORY 时，内核会杀死容器
         needs: [1]
         goal:
           objects: { kind: pod, name: $APP, where: { 'status.containerStatuses[0].resources.limits.memory': { quantity: $MEMORY } } }
@@ -67,11 +67,11 @@ tasks:
     hints:
       - text:
           en: Two items are about the container’s cgroup, and one is about its PID 1. To change the pod, first run `$ kubectl delete pod $APP`.
-          zh-CN: 有两项和容器的 cgroup 有关，一项和它的 PID 1 有关。要修改 Pod，先运行 `$ kubectl delete pod $APP`。
+          zh-CN: 有两项要求和容器的 cgroup 有关，一项和 PID 1 有关。要修改 Pod，先运行 `$ kubectl delete pod $APP`。
       - when: { objects: { kind: pod, name: $APP, count: 0 } }
         text:
           en: 'This prints a pod to start from: `$ kubectl run $APP --image=busybox:1.36 --dry-run=client -o yaml -- sleep 1d`'
-          zh-CN: 这条命令会打印一份 Pod 的清单，可以在它的基础上改：`$ kubectl run $APP --image=busybox:1.36 --dry-run=client -o yaml -- sleep 1d`
+          zh-CN: 这条命令会打印一份 Pod 的清单，可在此基础上修改：`$ kubectl run $APP --image=busybox:1.36 --dry-run=client -o yaml -- sleep 1d`
       - when: { objects: { kind: pod, name: $APP, where: { 'spec.containers[0].resources.limits.cpu': { exists: false } } } }
         text:
           en: '`cpu.max` and `memory.max` come from the container’s `resources.limits`, not from its requests. One whole CPU is `1000m`.'
@@ -118,7 +118,7 @@ tasks:
 
 debrief:
   en: A container’s limits become files in its cgroup, which the kernel enforces. Its PID 1 decides whether orphans are reaped.
-  zh-CN: 容器的资源限制会变成 cgroup 里的文件，由内核执行。孤儿进程能否被回收，则取决于它的 PID 1。
+  zh-CN: 容器的资源限制会变成 cgroup 里的文件，由内核执行。孤儿进程能否被回收，则取决于容器的 PID 1。
 ability:
   en: Write a pod that keeps careless scripts in check.
   zh-CN: 写出能管住失控脚本的 Pod。

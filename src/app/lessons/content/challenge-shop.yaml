@@ -41,7 +41,7 @@ tasks:
           connects: { from: run=client, to: $APP, port: 80, reaches: app=$APP }
       - text:
           en: Clients outside reach it on port $PORT of a node
-          zh-CN: 集群外的客户端能通过节点的 $PORT 端口访问它
+          zh-CN: 集群外的客户端能通过节点的 $PORT 端口访问应用
         goal:
           - objects: { kind: services, where: { 'spec.ports[*].nodePort': $PORT } }
           - connects: { port: $PORT, reaches: app=$APP }
@@ -61,17 +61,17 @@ tasks:
     hints:
       - text:
           en: You need two objects, as for your site. One keeps the pods running, and one gives them a name and a port. Separate them with a line of `---`.
-          zh-CN: 和你的网站一样，需要两个对象：一个让 Pod 保持运行，一个给它们提供名字和端口。两者之间用一行 `---` 分隔。
+          zh-CN: 和之前搭建网站时一样，需要两个对象：一个让 Pod 保持运行，一个为 Pod 提供名字和端口。两者之间用一行 `---` 分隔。
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可在此基础上修改：`$ kubectl create deployment $APP --image=IMAGE --dry-run=client -o yaml`
       - when:
           - objects: { kind: deployments }
           - objects: { kind: deployments, where: { spec.template.metadata.labels.app: $APP }, count: 0 }
         text:
           en: 'The pod template lacks the label `app: $APP`. The `selector` needs it too, and cannot be changed, so delete the Deployment before you apply the file again.'
-          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写它，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
+          zh-CN: 'Pod 模板里没有 `app: $APP` 标签。`selector` 里也要写这个标签，而这个字段不能修改，所以要先删除 Deployment，再重新应用文件。'
       - when:
           - objects: { kind: pods, selector: app=$APP }
           - objects: { kind: service, name: $APP, count: 0 }
@@ -89,7 +89,7 @@ tasks:
       - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].targetPort': { min: 1, not: 8080 } } } }
         text:
           en: '`hello-app` listens on 8080, but the Service sends to another port. Set `targetPort`, which is the same as `port` if you leave it out.'
-          zh-CN: '`hello-app` 监听的是 8080，Service 却把请求发到了别的端口。请设置 `targetPort`，不写时它和 `port` 相同。'
+          zh-CN: '`hello-app` 监听的是 8080，Service 却把请求发到了别的端口。请设置 `targetPort`，不写时默认与 `port` 相同。'
       - when: { objects: { kind: service, name: $APP, where: { 'spec.ports[*].nodePort': { not: $PORT } } } }
         text:
           en: 'A port on the nodes needs `type: NodePort`, and `nodePort` in the entry under `ports`.'
@@ -153,7 +153,7 @@ tasks:
         fails: 3
     learned:
       en: 'Your $APP is open. Visit it, and reload to reach its other pods: `open http://172.18.0.2:$PORT`'
-      zh-CN: '你的 $APP 开张了。去看看，再刷新几次，就能访问到它的其他 Pod：`open http://172.18.0.2:$PORT`'
+      zh-CN: '你的 $APP 开张了。去看看，再刷新几次，就能访问到其他 Pod：`open http://172.18.0.2:$PORT`'
 
 debrief:
   en: A Service finds its pods by their labels, and sends from its `port` to their `targetPort`. A `nodePort` opens the same way in on every node.

@@ -21,7 +21,7 @@ files:
 tasks:
   - ask:
       en: A new team is moving in. Give it the namespace `$TEAM`, a share of the CPUs, and a ServiceAccount `$ACCOUNT` in that namespace for its status page. Grant it no more than it needs.
-      zh-CN: 新团队要入驻了。给它建好命名空间 `$TEAM`，分配一份 CPU，并在其中创建 ServiceAccount `$ACCOUNT`，供它的状态页面使用，只授予必需的权限。
+      zh-CN: 新团队要入驻了。请为其建好命名空间 `$TEAM`，分配一份 CPU，并在其中创建 ServiceAccount `$ACCOUNT`，供团队的状态页面使用，只授予必需的权限。
     checklist:
       - text:
           en: The pods in `$TEAM` may request $CPUS CPUs in total
@@ -51,7 +51,7 @@ tasks:
           objects: { kind: pod, name: trial-pod, namespace: $TEAM, where: { status.phase: Running } }
         unmet:
           - en: The test tried to run such a pod. It was refused, or did not start. Check that `$TEAM` has defaults for all that its quota counts.
-            zh-CN: 测试尝试运行这样一个 Pod，结果被拒绝，或者没能启动。请检查配额限制的每一项在 `$TEAM` 里是否都有默认值。
+            zh-CN: 测试尝试运行这样一个 Pod，但它被拒绝了，或者没能启动。请检查配额限制的每一项在 `$TEAM` 里是否都有默认值。
       - text:
           en: '`$ACCOUNT` may list the Deployments in `$TEAM`'
           zh-CN: '`$ACCOUNT` 可以列出 `$TEAM` 里的 Deployment'
@@ -62,10 +62,10 @@ tasks:
           - en: There is no ServiceAccount `$ACCOUNT` in `$TEAM`.
             zh-CN: '`$TEAM` 里还没有 ServiceAccount `$ACCOUNT`。'
           - en: The test tried to list them as `$ACCOUNT`, and was refused. Check the role’s API group, resource and verb, and the binding’s namespace, role and subject.
-            zh-CN: 测试以 `$ACCOUNT` 的身份列出它们，被拒绝了。请检查角色的 API 组、资源和动词，以及绑定的命名空间、角色和主体。
+            zh-CN: 测试以 `$ACCOUNT` 的身份列出 Deployment，请求被拒绝。请检查角色的 API 组、资源和动词，以及绑定的命名空间、角色和主体。
       - text:
           en: Apart from reading those Deployments, it may do nothing anywhere
-          zh-CN: 除了读取这些 Deployment，它在任何地方都没有别的权限
+          zh-CN: 除了读取这些 Deployment，该账号没有任何其他权限
         needs: [3]
         goal:
           permissions:
@@ -77,7 +77,7 @@ tasks:
     hints:
       - text:
           en: 'Start with the Namespace, and give every other object `namespace: $TEAM`. You need a quota, default requests, the account, and a binding to a role.'
-          zh-CN: '先写 `Namespace` 对象，其余每个对象都写上 `namespace: $TEAM`。需要的有：配额、默认的资源请求、账号，以及一个指向角色的绑定。'
+          zh-CN: '先写 `Namespace` 对象，其余每个对象都写上 `namespace: $TEAM`。还需要创建配额、默认的资源请求、账号，以及一个指向角色的绑定。'
       - when: { objects: { kind: resourcequotas, namespace: $TEAM, count: 0 } }
         text:
           en: 'This prints a quota to start from: `$ kubectl create quota budget -n $TEAM --hard=requests.cpu=$CPUS --dry-run=client -o yaml`'
@@ -97,7 +97,7 @@ tasks:
       - when: { objects: { kind: rolebindings, namespace: $TEAM, count: 0 } }
         text:
           en: 'Write a Role `reader` with `resources: [deployments]` and `verbs: [list]`, and bind it: `$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
-          zh-CN: '写一个名为 `reader` 的 Role，带上 `resources: [deployments]` 和 `verbs: [list]`，再绑定它：`$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
+          zh-CN: '写一个名为 `reader` 的 Role，带上 `resources: [deployments]` 和 `verbs: [list]`，再创建绑定：`$ kubectl create rolebinding $ACCOUNT -n $TEAM --role=reader --serviceaccount=$TEAM:$ACCOUNT`'
       - when: { objects: { kind: roles, namespace: $TEAM, where: { 'rules[*].verbs[*]': { not: list } } } }
         text:
           en: Listing needs the verb `list`. `get` reads only one object, by its name.

@@ -38,7 +38,7 @@ tasks:
           objects: { kind: pvc, name: $APP, where: { status.phase: Bound, status.capacity.storage: { quantity: $SIZE } } }
       - text:
           en: Three pods with the label `app=$APP` use it, and are ready
-          zh-CN: 三个带 `app=$APP` 标签的 Pod 使用它，并已就绪
+          zh-CN: 三个带 `app=$APP` 标签的 Pod 使用该 PVC，并已就绪
         goal:
           - objects: { kind: pods, selector: app=$APP, where: { 'status.conditions[type=Ready].status': 'True' }, count: 3 }
           - objects:
@@ -81,9 +81,9 @@ tasks:
         unmet:
           - null
           - en: The test tried to save a file in `$DIR`, and replaced the pods. Not every new pod had it. Is the claim mounted at exactly that path?
-            zh-CN: 测试尝试在 `$DIR` 里保存文件，再重建所有 Pod，结果有的新 Pod 看不到它。PVC 是否正好挂载在这个路径上？
+            zh-CN: 测试尝试在 `$DIR` 里保存文件，再重建所有 Pod，结果有的新 Pod 看不到该文件。PVC 是否正好挂载在这个路径上？
           - en: The pods use a `hostPath`, which is another folder on each node.
-            zh-CN: Pod 使用了 `hostPath`，它在每个节点上都是不同的目录。
+            zh-CN: Pod 使用了 `hostPath`，这种卷在各节点上是各自独立的目录。
     hints:
       - text:
           en: You need a PersistentVolumeClaim and a Deployment. Ask yourself which kind of storage several nodes can mount at once.
@@ -99,7 +99,7 @@ tasks:
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可在此基础上修改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.containers[*].volumeMounts[*].mountPath': { not: $DIR } } } }
         text:
           en: 'Name the claim under the pod’s `volumes`. Then list that volume under the container’s `volumeMounts`, with `mountPath: $DIR`.'

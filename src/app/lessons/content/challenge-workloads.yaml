@@ -65,7 +65,7 @@ tasks:
         unmet:
           - null
           - en: The ready pods have other names, or would not come back under theirs.
-            zh-CN: 就绪的 Pod 叫别的名字，或者删除后不会以原名重建。
+            zh-CN: 就绪的 Pod 名称不符，或者删除后不会以原名重建。
           - en: One of them does not run `nginx:1.27`.
             zh-CN: 其中有 Pod 运行的不是 `nginx:1.27`。
       - text:
@@ -89,7 +89,7 @@ tasks:
           - en: Fewer than two claims are bound to a volume.
             zh-CN: 已绑定卷的 PVC 还不到两个。
           - en: The test saved a file in `/data` and replaced the pod. The file was gone.
-            zh-CN: 测试在 `/data` 里保存文件，再重建 Pod，文件不见了。
+            zh-CN: 测试在 `/data` 里保存文件，再重建 Pod，结果文件丢失了。
           - en: The pod uses a `hostPath`, whose files stay on one node.
             zh-CN: Pod 使用了 `hostPath`，里面的文件只留在一个节点上。
       - text:
@@ -107,15 +107,15 @@ tasks:
           - en: There are more than $RUNS pods with `app=import`.
             zh-CN: 带 `app=import` 标签的 Pod 超过了 $RUNS 个。
           - en: Their logs show no date.
-            zh-CN: 它们的日志里没有日期。
+            zh-CN: Pod 日志里没有日期。
           - en: A CronJob will start it again, so it has not stopped.
-            zh-CN: CronJob 还会再次启动它，所以它并没有停止。
+            zh-CN: CronJob 还会再次启动该任务，所以不算停止。
           - en: It did not run in `busybox:1.36`. Delete the Job before you apply the corrected file.
-            zh-CN: 它用的不是 `busybox:1.36`。先删除这个 Job，再应用改好的文件。
+            zh-CN: 所用的镜像不是 `busybox:1.36`。先删除这个 Job，再应用改好的文件。
     hints:
       - text:
           en: One kind follows the nodes, one gives its pods names and claims, and one counts successes. Separate the objects with a line of `---`.
-          zh-CN: 一种按节点运行，一种给 Pod 固定的名字和 PVC，一种统计成功次数。对象之间用一行 `---` 分隔。
+          zh-CN: 三种工作负载中，一种按节点运行，一种给 Pod 固定的名字和 PVC，一种统计成功次数。对象之间用一行 `---` 分隔。
       - when: { objects: { kind: daemonsets, count: 0 } }
         text:
           en: A DaemonSet is a Deployment without `replicas` and `strategy`. Start from `$ kubectl create deployment $AGENT --image=nginx:1.27 --dry-run=client -o yaml`.
@@ -123,7 +123,7 @@ tasks:
       - when: { objects: { kind: statefulsets, count: 0 } }
         text:
           en: 'A StatefulSet is written like a Deployment, plus `volumeClaimTemplates`: a list of claims, each with `metadata.name`, `spec.accessModes` and `spec.resources.requests.storage`.'
-          zh-CN: StatefulSet 的写法和 Deployment 相似，再加上 `volumeClaimTemplates`：它是一组 PVC，每项要有 `metadata.name`、`spec.accessModes` 和 `spec.resources.requests.storage`。
+          zh-CN: StatefulSet 的写法和 Deployment 相似，再加上 `volumeClaimTemplates`，即一组 PVC 模板，每项要有 `metadata.name`、`spec.accessModes` 和 `spec.resources.requests.storage`。
       - when: { objects: { kind: statefulsets, where: { spec.volumeClaimTemplates: { exists: false } } } }
         text:
           en: The StatefulSet needs `volumeClaimTemplates`. They cannot be added later, so first run `$ kubectl delete statefulset $STORE`.
@@ -274,8 +274,8 @@ tasks:
 
 debrief:
   en: 'The kind of a workload says how its pods are counted: by node, by name or by success. The pod template inside is written the same way in all of them.'
-  zh-CN: 工作负载的类型决定了 Pod 怎么计数：按节点、按名字，还是按成功次数。里面的 Pod 模板，写法都一样。
+  zh-CN: 工作负载的类型决定了 Pod 怎么计数：按节点、按名字，还是按成功次数。各类型的 Pod 模板写法都一样。
 ability:
   en: Choose the right kind of workload for a program, and write it.
-  zh-CN: 为程序选对工作负载的类型，并把它写出来。
+  zh-CN: 为程序选对工作负载的类型，并写出清单。
 docs: /docs/concepts/workloads/controllers/

@@ -9,7 +9,7 @@ title:
   zh-CN: 挑战：扛住可用区故障
 about:
   en: Spread an application over three zones, so that it returns to full strength when one is lost.
-  zh-CN: 把应用程序分布到三个可用区，其中一个故障后仍能恢复全部副本。
+  zh-CN: 把应用程序分布到三个可用区，任一可用区故障后仍能恢复全部副本。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -72,16 +72,16 @@ tasks:
           - objects: { kind: node, name: node-5, where: { 'spec.taints[key=pool].effect': NoSchedule } }
         unmet:
           - en: No pod with `app=$APP` is in zone-a. A rollout can leave the spread uneven, so try deleting the pods.
-            zh-CN: zone-a 里还没有带 `app=$APP` 标签的 Pod。滚动更新可能让分布不均，可以试着删除 Pod，让它们重建。
+            zh-CN: zone-a 里还没有带 `app=$APP` 标签的 Pod。滚动更新可能让分布不均，可以试着删除 Pod，触发重建。
           - en: No pod with `app=$APP` is in zone-b. A rule must spread them by the zone label. During a rollout it counts the old pods too, so delete the pods afterwards.
-            zh-CN: zone-b 里还没有带 `app=$APP` 标签的 Pod。需要有规则按可用区标签分布它们。滚动更新时旧 Pod 也计入分布，所以更新后可以删除 Pod，让它们重建。
+            zh-CN: zone-b 里还没有带 `app=$APP` 标签的 Pod。需要一条按可用区标签分布 Pod 的规则。滚动更新时旧 Pod 也计入分布，所以更新后可以删除 Pod，让它们重建。
           - en: No pod with `app=$APP` is in zone-c. Check the toleration, and that a rule spreads these pods by the zone label.
             zh-CN: zone-c 里还没有带 `app=$APP` 标签的 Pod。请检查容忍度，以及是否有规则按可用区标签分布这些 Pod。
           - en: The taint of node-5 has been removed or changed.
             zh-CN: node-5 的污点被去掉或改动了。
       - text:
           en: If zone-a is lost, all $COUNT run in the other zones
-          zh-CN: zone-a 故障后，$COUNT 个都能在其他可用区运行
+          zh-CN: zone-a 故障后，$COUNT 个 Pod 都能在其他可用区运行
         after: ['kubectl taint nodes node-1 node-2 node-3 zone-lost=yes:NoExecute']
         goal:
           objects:
@@ -110,11 +110,11 @@ tasks:
     hints:
       - text:
           en: You need a Deployment whose pod template has a toleration, and a rule that spreads the pods by zone.
-          zh-CN: 需要一个 Deployment，它的 Pod 模板里要有容忍度，还要有一条按可用区分布 Pod 的规则。
+          zh-CN: 需要一个 Deployment，其 Pod 模板里要有容忍度，还要有一条按可用区分布 Pod 的规则。
       - when: { objects: { kind: deployments, count: 0 } }
         text:
           en: 'This prints a Deployment to start from: `$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`'
-          zh-CN: 这条命令会打印一份 Deployment 的清单，可以在它的基础上改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
+          zh-CN: 这条命令会打印一份 Deployment 的清单，可在此基础上修改：`$ kubectl create deployment $APP --image=nginx:1.27 --dry-run=client -o yaml`
       - when:
           objects:
             kind: deployments
@@ -125,7 +125,7 @@ tasks:
       - when: { objects: { kind: deployments, where: { 'spec.template.spec.topologySpreadConstraints[*].topologyKey': { not: topology.kubernetes.io/zone } } } }
         text:
           en: zone-a has the most room, so it attracts the pods. An entry of `topologySpreadConstraints` needs `maxSkew`, the zone label as `topologyKey`, `whenUnsatisfiable` and `labelSelector`.
-          zh-CN: zone-a 的资源最多，Pod 都往那里去。`topologySpreadConstraints` 的条目需要 `maxSkew`、`topologyKey`（填可用区标签）、`whenUnsatisfiable` 和 `labelSelector`。
+          zh-CN: zone-a 的资源最多，所以 Pod 都被调度到那里。`topologySpreadConstraints` 的条目需要 `maxSkew`、`topologyKey`（填可用区标签）、`whenUnsatisfiable` 和 `labelSelector`。
       - when:
           objects:
             kind: deployments
@@ -142,7 +142,7 @@ tasks:
       - when: { objects: { kind: deployments, where: { metadata.generation: { min: 2 } } } }
         text:
           en: 'During an update the old pods count too, which can leave a zone empty. Have all placed afresh: `$ kubectl delete pods -l app=$APP`'
-          zh-CN: 更新期间旧 Pod 也参与计数，可能导致某个可用区分不到 Pod。让它们全部重新调度：`$ kubectl delete pods -l app=$APP`
+          zh-CN: 更新期间旧 Pod 也参与计数，可能导致某个可用区分不到 Pod。请让所有 Pod 重新调度：`$ kubectl delete pods -l app=$APP`
     solution:
       apply: $APP.yaml
       text: &solution |

@@ -103,7 +103,7 @@ tasks:
 
 debrief:
   en: Changing a ConfigMap restarts nothing. Each program that uses it needs a new container.
-  zh-CN: 修改 ConfigMap 不会触发重启。用到它的程序都得换新容器。
+  zh-CN: 修改 ConfigMap 不会触发重启。用到它的程序都得换用新容器。
 ability:
   en: Change a setting in a ConfigMap, and get it to the program.
   zh-CN: 修改 ConfigMap 里的配置，并让程序用上它。

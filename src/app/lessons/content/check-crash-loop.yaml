@@ -12,7 +12,7 @@ title:
   zh-CN: 检验：找出错误
 about:
   en: Find out why a pod does not run, and repair it.
-  zh-CN: 查出 Pod 为什么运行不起来，并把它修好。
+  zh-CN: 查出 Pod 为什么运行不起来，并修复问题。
 cluster: { behaviorVersion: 12, nodes: 2 }
 view: cluster
 

@@ -20,7 +20,7 @@ tasks:
   - title: { en: The file is lost, zh-CN: 文件找不到了 }
     ask:
       en: A wiki runs in two pods, and nobody has its file. Use the terminal, or the view.
-      zh-CN: 维基网站有两个 Pod，可它的文件找不到了。你可以用终端，也可以直接在视图里操作。
+      zh-CN: 维基网站有两个 Pod，可清单文件找不到了。你可以用终端，也可以直接在视图里操作。
     wanted:
       en: It keeps exactly $COUNT pods, even if one is deleted later.
       zh-CN: 维基正好有 $COUNT 个 Pod，删掉一个也会自动补上。
@@ -45,7 +45,7 @@ tasks:
 
 debrief:
   en: You changed one number. The cluster’s parts did the rest.
-  zh-CN: 你只改了一个数字。其余的由集群的各个组件完成。
+  zh-CN: 你只改了一个数字。其余工作由集群的各个组件完成。
 ability:
   en: Change how many pods a Deployment keeps.
   zh-CN: 调整 Deployment 的 Pod 数量。

@@ -87,7 +87,7 @@ tasks:
 
 debrief:
   en: Nodes get an image only after a push. They ask for it by its full name.
-  zh-CN: 推送之后节点才拿得到镜像。节点按完整的镜像名查找。
+  zh-CN: 推送之后节点才拿得到镜像。节点按完整的名称查找镜像。
 ability:
   en: Build and push the image that a pod asks for.
   zh-CN: 构建并推送 Pod 所要求的镜像。

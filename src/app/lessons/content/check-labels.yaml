@@ -53,7 +53,7 @@ tasks:
           not: { output: { of: *reached, contains: beta } }
         unmet:
           - en: '`beta` has every label of the selector too.'
-            zh-CN: 选择算符里的标签，`beta` 也全都有。
+            zh-CN: '`beta` 也带有选择算符里的所有标签。'
     hints:
       - text:
           en: Which labels do both chat pods have, and which of them does `beta` lack?
@@ -72,7 +72,7 @@ tasks:
 
 debrief:
   en: Each label in a selector narrows it. Ask only for those that all the right pods share.
-  zh-CN: 选择算符每多一个标签，范围就小一些。只写目标 Pod 共有的标签。
+  zh-CN: 选择算符每多一个标签，匹配范围就小一些。只写目标 Pod 共有的标签。
 ability:
   en: Use labels to decide which pods a Service reaches.
   zh-CN: 用标签决定 Service 指向哪些 Pod。

@@ -30,7 +30,7 @@ tasks:
   - title: { en: A forum needs a helper, zh-CN: 论坛需要一个帮手 }
     ask:
       en: Before you start `forum.yaml`, give it a program named `$HELPER`, with the image `$IMAGE`.
-      zh-CN: 启动 `forum.yaml` 之前，先给它加一个名叫 `$HELPER` 的程序，镜像是 `$IMAGE`。
+      zh-CN: 启动 `forum.yaml` 之前，先在文件里加一个名叫 `$HELPER` 的程序，镜像是 `$IMAGE`。
     wanted:
       en: Both run, and can reach each other at `localhost`.
       zh-CN: 两者都在运行，而且能通过 `localhost` 互相访问。
@@ -59,7 +59,7 @@ tasks:
 
 debrief:
   en: They are in one pod. So they share a node and an address.
-  zh-CN: 它们在同一个 Pod 里。所以节点和地址都是共用的。
+  zh-CN: 两个容器在同一个 Pod 里。因此，它们共用节点和地址。
 ability:
   en: Put containers that belong together into one pod.
   zh-CN: 把要一起运行的容器放进同一个 Pod。

@@ -63,7 +63,7 @@ tasks:
     hints:
       - text:
           en: The probe and the pause are there. Read the file again. In which order does it replace the pods?
-          zh-CN: 探针和停止前的等待都有了。再读一遍文件：Pod 是按什么顺序替换的？
+          zh-CN: 探针和停止前的等待都已配置好。再读一遍文件：Pod 是按什么顺序替换的？
       - text:
           en: '`Recreate` stops all old pods first. Write `type: RollingUpdate` and the new image, and apply.'
           zh-CN: '`Recreate` 会先停掉全部旧 Pod。写上 `type: RollingUpdate` 和新的镜像，再应用。'

@@ -50,7 +50,7 @@ setup:
 tasks:
   - ask:
       en: A video service has $COUNT pods, and two nodes with $CPUS CPUs each. Give its pods as much CPU as you can.
-      zh-CN: 一个视频服务有 $COUNT 个 Pod，两个节点各有 $CPUS 个 CPU。请给它的 Pod 预留尽量多的 CPU。
+      zh-CN: 一个视频服务有 $COUNT 个 Pod，两个节点各有 $CPUS 个 CPU。请给每个 Pod 预留尽量多的 CPU。
     checklist:
       - text:
           en: All $COUNT pods run
@@ -65,7 +65,7 @@ tasks:
           objects: { kind: pods, selector: app=video, where: { 'spec.containers[0].resources.requests.cpu': { quantity: $FIT } }, every: true }
         unmet:
           - en: They run, but this is not the largest whole number of CPUs that fits on the two nodes.
-            zh-CN: Pod 都运行了，但 CPU 取更大的整数，两个节点也放得下。
+            zh-CN: Pod 都运行了，但即使 CPU 请求取更大的整数，两个节点也放得下。
     hints:
       - text:
           en: A pod cannot be split between nodes. How many of the $COUNT pods must the fuller node hold?

@@ -111,7 +111,7 @@ tasks:
 
 debrief:
   en: A pod comes back only if something counts. A Deployment’s ReplicaSet does.
-  zh-CN: 有控制器清点，丢了的 Pod 才会补上。Deployment 的 ReplicaSet 就负责这件事。
+  zh-CN: 有控制器清点数量，丢了的 Pod 才会补上。Deployment 的 ReplicaSet 就负责这件事。
 ability:
   en: Write a Deployment.
   zh-CN: 写出一个 Deployment。

@@ -81,7 +81,7 @@ tasks:
     hints:
       - text:
           en: The type of a Service decides how it is reached. Which type puts one address in front of all the nodes?
-          zh-CN: Service 的类型决定了怎样访问它。哪种类型会在所有节点前面放一个统一的地址？
+          zh-CN: Service 的类型决定了访问方式。哪种类型会在所有节点前面放一个统一的地址？
       - text:
           en: A load balancer listens on the Service’s `port`. `targetPort` and `nodePort` can stay as they are.
           zh-CN: 负载均衡器监听的是 Service 的 `port`。`targetPort` 和 `nodePort` 都不用改。

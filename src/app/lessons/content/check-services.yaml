@@ -48,7 +48,7 @@ tasks:
     hints:
       - text:
           en: The name in an address is the name of a Service. Its selector needs the label that the blog’s pods have in the view.
-          zh-CN: 地址里的名字就是 Service 的名字。它的选择算符要写博客 Pod 的标签，视图里能看到。
+          zh-CN: 地址里的名字就是 Service 的名字。选择算符要写博客 Pod 的标签，可以在视图里查看。
       - text:
           en: 'Write `name: $NAME`, `app: blog`, `port: $PORT` and `targetPort: 80`.'
           zh-CN: '写上 `name: $NAME`、`app: blog`、`port: $PORT` 和 `targetPort: 80`。'

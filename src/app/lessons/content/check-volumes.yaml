@@ -62,7 +62,7 @@ tasks:
     checklist:
       - text:
           en: Its pod has a lasting disk
-          zh-CN: 它的 Pod 有一块持久的磁盘
+          zh-CN: Pod 有一块持久磁盘
         goal:
           objects:
             kind: pods
@@ -85,7 +85,7 @@ tasks:
     hints:
       - text:
           en: 'Two things decide whether a file stays: what kind of volume the pod has, and where the container mounts it.'
-          zh-CN: 文件能不能留下取决于两点：Pod 用的是哪种卷，以及容器把它挂载在哪里。
+          zh-CN: 文件能不能留下取决于两点：Pod 用的是哪种卷，以及容器把卷挂载在哪里。
       - text:
           en: 'An `emptyDir` dies with its pod. Replace that line with `persistentVolumeClaim: {claimName: $CLAIM}`.'
           zh-CN: '`emptyDir` 会随 Pod 一起消失。把那一行换成 `persistentVolumeClaim: {claimName: $CLAIM}`。'
@@ -105,7 +105,7 @@ tasks:
 
 debrief:
   en: A claim’s disk outlives the pod. It keeps only what is under its mount path.
-  zh-CN: PVC 的磁盘不会随 Pod 消失。但它只保存挂载路径下的文件。
+  zh-CN: PVC 的磁盘不会随 Pod 消失。不过，只有挂载路径下的文件才会存进磁盘。
 ability:
   en: Keep a program’s files.
   zh-CN: 保住程序的文件。

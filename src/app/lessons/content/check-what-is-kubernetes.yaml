@@ -48,7 +48,7 @@ tasks:
       - when: { objects: { kind: pod, name: mail, where: { 'spec.containers[0].image': { contains: httpd } } } }
         text:
           en: 'The file still named `mail`, so it changed that pod. Apply it with `name: mail` and `image: nginx:1.27` again.'
-          zh-CN: '文件里的名字没换，所以你改的是 `mail`。请改回 `name: mail` 和 `image: nginx:1.27`，再应用一次。'
+          zh-CN: '文件里的名字没改，所以你改的是 `mail`。请改回 `name: mail` 和 `image: nginx:1.27`，再应用一次。'
       - text:
           en: Kubernetes knows a pod by the name under `metadata`. Another name means another pod.
           zh-CN: Kubernetes 靠 `metadata` 下面的名字认出 Pod。名字不同，就是另一个 Pod。

@@ -43,7 +43,7 @@ tasks:
 
   - ask:
       en: Apply `logging.yaml`. It runs Fluentd on every node, and one Elasticsearch. Wait until lines appear in the search.
-      zh-CN: 应用 `logging.yaml`：它在每个节点上运行一个 Fluentd，再运行一个 Elasticsearch。等到搜索结果里出现日志。
+      zh-CN: 应用 `logging.yaml`：它会在每个节点上运行一个 Fluentd，另外运行一个 Elasticsearch。等到搜索结果里出现日志。
     wanted:
       en: The lines of the pod `payment` in Elasticsearch.
       zh-CN: Pod `payment` 的日志进入 Elasticsearch。
@@ -70,13 +70,13 @@ tasks:
               zh-CN: 它的日志，来自 Elasticsearch
             because:
               en: kubectl knows nothing about Elasticsearch. The API server asks the pod’s kubelet, with or without a logging add-on.
-              zh-CN: kubectl 并不知道有 Elasticsearch。不管装没装日志组件，API 服务器都是向 Pod 所在节点的 kubelet 要日志。
+              zh-CN: kubectl 并不知道有 Elasticsearch。不管装没装日志组件，API 服务器都是从 Pod 所在节点的 kubelet 获取日志。
           - text:
               en: Its lines, but only with `--previous`
               zh-CN: 它的日志，但要加 `--previous`
             because:
               en: '`--previous` shows the container before the last restart, in a pod that still exists.'
-              zh-CN: '`--previous` 显示的是上次重启之前的容器，前提是 Pod 还在。'
+              zh-CN: '`--previous` 显示的是上次重启之前的日志，前提是 Pod 还在。'
           - text:
               en: An error, whatever the flags
               zh-CN: 报错，加什么参数都一样
@@ -120,7 +120,7 @@ tasks:
       - run: kubectl logs payment
     learned:
       en: kubectl reads the file on the node. That file is deleted with the pod, and lost with the node.
-      zh-CN: kubectl 读的就是节点上的那个文件。Pod 删除或节点损坏，文件也就没了。
+      zh-CN: kubectl 读的就是节点上的那个文件。一旦 Pod 被删除或节点损坏，文件也就没了。
 
   - ask:
       en: Before it was deleted, `payment` logged that a card was **declined**. Search for that line. What is its ticket number?
@@ -136,7 +136,7 @@ tasks:
           zh-CN: 在**搜索全部日志**下面的第一个输入框里输入 `declined`。
     learned:
       en: Elasticsearch has its own copy. **Run with curl** sends the same query to its HTTP API.
-      zh-CN: Elasticsearch 自己存了一份。**用 curl 查询**会把同一个查询发给它的 HTTP API。
+      zh-CN: Elasticsearch 自己存了一份日志。**用 curl 查询**会把同一个查询发给它的 HTTP API。
 
   - ask:
       en: Scale the StatefulSet `elasticsearch` in the namespace `logging` to zero. Then click **Let 30 s pass**, and watch Fluentd's buffers.
@@ -217,7 +217,7 @@ tasks:
 
 debrief:
   en: Kubernetes keeps logs only as files on nodes. An agent on each node ships them to a store, so applications just print to stdout.
-  zh-CN: Kubernetes 自己只把日志存成节点上的文件。每个节点上的采集程序负责把它们送进存储，应用程序只需往 stdout 打印。
+  zh-CN: Kubernetes 自己只把日志存成节点上的文件。每个节点上的采集程序负责把日志送到存储系统，应用程序只需往 stdout 打印。
 ability:
   en: Collect the logs of all pods in one place, and search them.
   zh-CN: 把所有 Pod 的日志收集到一处，并在其中搜索。

@@ -17,7 +17,7 @@ files:
 tasks:
   - ask:
       en: You have three machines, with containerd, the kubelet and kubeadm installed. Try to list the nodes with kubectl. Which port does it fail to connect to?
-      zh-CN: 你有三台机器，都装好了 containerd、kubelet 和 kubeadm。试着用 kubectl 列出节点。它连不上的是哪个端口？
+      zh-CN: 你有三台机器，都装好了 containerd、kubelet 和 kubeadm。试着用 kubectl 列出节点。kubectl 连不上的是哪个端口？
     hints:
       - text:
           en: Type `$ kubectl get nodes`. In the error, the port follows the address and a colon.
@@ -75,11 +75,11 @@ tasks:
       run: ssh cp-1 kubeadm init
     learned:
       en: 'For kubeadm, swap is only a warning. It is the kubelet that by default refuses to run with swap on: `ssh cp-1 journalctl -u kubelet -n 4`. Without a kubelet, nothing starts the control plane.'
-      zh-CN: 对 kubeadm 来说，swap 只是一条警告。真正拒绝运行的是 kubelet，它默认不允许开启 swap：`ssh cp-1 journalctl -u kubelet -n 4`。没有 kubelet，控制平面也就启动不了。
+      zh-CN: 对 kubeadm 来说，swap 只是一条警告。真正拒绝运行的是 kubelet，因为它默认不允许开启 swap：`ssh cp-1 journalctl -u kubelet -n 4`。没有 kubelet，控制平面也就启动不了。
 
   - ask:
       en: 'Undo the attempt with `ssh cp-1 kubeadm reset --force`. Then turn swap off now, `ssh cp-1 swapoff -a`, and for later boots: `ssh cp-1 sed -i /swap/d /etc/fstab`'
-      zh-CN: 先用 `ssh cp-1 kubeadm reset --force` 撤销这次尝试。再关闭 swap：`ssh cp-1 swapoff -a`，并让它重启后也不再开启：`ssh cp-1 sed -i /swap/d /etc/fstab`
+      zh-CN: 先用 `ssh cp-1 kubeadm reset --force` 撤销这次尝试。再关闭 swap：`ssh cp-1 swapoff -a`，并确保重启后也不再开启：`ssh cp-1 sed -i /swap/d /etc/fstab`
     wanted:
       en: cp-1 reset, with swap off and no swap line in `/etc/fstab`.
       zh-CN: cp-1 已重置，swap 已关闭，`/etc/fstab` 里没有 swap 那一行。
@@ -107,7 +107,7 @@ tasks:
       - run: ssh cp-1 sed -i /swap/d /etc/fstab
     learned:
       en: '`swapoff` lasts until the next boot. With swap still in /etc/fstab, the first reboot would take the cluster down.'
-      zh-CN: '`swapoff` 只管到下次开机。如果 /etc/fstab 里还留着 swap，第一次重启就会让集群停摆。'
+      zh-CN: '`swapoff` 只在下次开机前有效。如果 /etc/fstab 里还留着 swap，第一次重启就会让集群停摆。'
 
   - ask:
       en: Run `kubeadm init` on cp-1 again. This time name the range of pod addresses, with `--pod-network-cidr=10.244.0.0/16`.
@@ -143,7 +143,7 @@ tasks:
       - when: { objects: { kind: pods, namespace: kube-flannel } }
         text:
           en: If SELinux has already stopped the plugin, relax it, and type `$ kubectl delete pods --all -n kube-flannel` to retry at once.
-          zh-CN: 如果插件已经被 SELinux 拦住，先放宽 SELinux，再输入 `$ kubectl delete pods --all -n kube-flannel` 让它立刻重试。
+          zh-CN: 如果插件已经被 SELinux 拦住，先放宽 SELinux，再输入 `$ kubectl delete pods --all -n kube-flannel` 让插件立刻重试。
     wanted:
       en: Flannel running on cp-1, so that the node is Ready.
       zh-CN: Flannel 在 cp-1 上运行，节点变为 Ready。
@@ -180,7 +180,7 @@ tasks:
             - output: { of: &node2 ssh node-2 "free; getenforce; systemctl is-active firewalld; grep -c ^/swapfile /etc/fstab", matches: *partly }
         text:
           en: A worker is only partly prepared. Each needs all four commands.
-          zh-CN: 有一台工作节点只准备了一部分。每台都要执行全部四条命令。
+          zh-CN: 有一台工作节点的准备工作还没做完。每台都要执行全部四条命令。
       - text:
           en: In the terminal, the Up key brings back the last command. Change the name of the machine.
           zh-CN: 在终端里按 ↑ 可以调出上一条命令，改掉机器名即可。
@@ -232,7 +232,7 @@ tasks:
       - run: ssh node-1 kubeadm join 172.18.0.2:6443 --token abcdef.0123456789abcdef --discovery-token-unsafe-skip-ca-verification
     learned:
       en: A worker must reach the API server on port 6443 of cp-1. While the firewall there rejects it, kubeadm ends with “no route to host”. Your kubectl gets through because it counts as running on cp-1.
-      zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API 服务器。只要那里的防火墙还拦着，kubeadm 最终就会报“no route to host”。你的 kubectl 能连上，是因为它相当于在 cp-1 上运行。
+      zh-CN: 工作节点必须连上 cp-1 的 6443 端口才能找到 API 服务器。只要 cp-1 的防火墙还拦着，kubeadm 最终就会报“no route to host”。你的 kubectl 能连上，是因为它相当于在 cp-1 上运行。
 
   - ask:
       en: Turn off `firewalld` on cp-1, as you did on the workers. Then join node-1 and node-2.
@@ -284,7 +284,7 @@ tasks:
 
 debrief:
   en: The kubelet needs swap off by default, SELinux must not block the network plugin, and workers must reach port 6443. kubeadm only writes files and objects; the kubelet starts everything.
-  zh-CN: kubelet 默认要求关闭 swap，网络插件不能被 SELinux 拦住，工作节点要能连上 6443 端口。kubeadm 只负责写文件和对象，真正启动一切的是 kubelet。
+  zh-CN: kubelet 默认要求关闭 swap，网络插件不能被 SELinux 拦住，工作节点要能连上 6443 端口。kubeadm 只负责写文件和对象，真正启动各组件的是 kubelet。
 ability:
   en: Build a cluster from bare machines with kubeadm.
   zh-CN: 用 kubeadm 把几台新装的机器搭成集群。

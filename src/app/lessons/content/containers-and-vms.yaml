@@ -19,7 +19,7 @@ setup:
 tasks:
   - ask:
       en: Start the web server nginx with Docker, and time it. Here ssh runs the command on node-1, and `-d` means in the background. Read the line `real` in the output of `ssh node-1 time docker run -d --name web nginx:1.27`
-      zh-CN: 用 Docker 启动 Web 服务器 nginx，并给它计时。ssh 的作用是到机器 node-1 上执行命令，`-d` 让容器在后台运行。运行之后看 `real` 那一行：`ssh node-1 time docker run -d --name web nginx:1.27`
+      zh-CN: 用 Docker 启动 Web 服务器 nginx，并统计耗时。ssh 的作用是到机器 node-1 上执行命令，`-d` 让容器在后台运行。运行之后看 `real` 那一行：`ssh node-1 time docker run -d --name web nginx:1.27`
     predict:
       - ask:
           en: A virtual machine needs tens of seconds to boot. You are about to start a web server in a container instead, from an image that is already downloaded. How long will that take?
@@ -56,11 +56,11 @@ tasks:
           - not: { output: { of: 'docker inspect --format {{.Config.Image}} web', matches: 'nginx:1\.27$' } }
         text:
           en: '`web` has another image than `nginx:1.27`, the one that was already downloaded. To try again, first free the name: `$ docker rm -f web`'
-          zh-CN: '`web` 用的不是事先下载好的镜像 `nginx:1.27`。想再试一次，先把名字腾出来：`$ docker rm -f web`'
+          zh-CN: '`web` 用的不是事先下载好的镜像 `nginx:1.27`。想再试一次，先删除同名容器：`$ docker rm -f web`'
       - when: *exists
         text:
           en: 'The start of `web` must be timed with `time`, and `-d` must keep it running. To try again, first free the name: `$ docker rm -f web`'
-          zh-CN: 启动 `web` 时要用 `time` 计时，并用 `-d` 让它在后台运行。想再试一次，先把名字腾出来：`$ docker rm -f web`
+          zh-CN: 启动 `web` 时要用 `time` 计时，并用 `-d` 让它在后台运行。想再试一次，先删除同名容器：`$ docker rm -f web`
     wanted:
       en: A running container of `nginx:1.27` named `web`, started with `time` on node-1.
       zh-CN: 在 node-1 上用 `time` 计时，启动一个名为 `web`、运行 `nginx:1.27` 的容器。
@@ -79,7 +79,7 @@ tasks:
 
   - ask:
       en: 'Print node-1’s kernel version: `ssh node-1 uname -r`. Docker works there too. Choose a Linux, such as `alpine`, `ubuntu` or `fedora`, for a container that `--rm` removes afterwards. Type: `$ docker run --rm … uname -r`'
-      zh-CN: 先查看机器的内核版本：`ssh node-1 uname -r`。再挑一种 Linux，比如 `alpine`、`ubuntu` 或 `fedora`，把它的名字填在省略号处。这里的 Docker 总是在 node-1 上运行，`--rm` 表示用完就删掉容器。自己输入：`$ docker run --rm … uname -r`
+      zh-CN: 先查看机器的内核版本：`ssh node-1 uname -r`。再挑一种 Linux，比如 `alpine`、`ubuntu` 或 `fedora`，把名字填在省略号处。这里的 Docker 总是在 node-1 上运行，`--rm` 表示用完就删掉容器。自己输入：`$ docker run --rm … uname -r`
     predict:
       - ask:
           en: The kernel is the core of an operating system. node-1 runs Debian Linux, and you are about to start a container of another Linux on it. Which kernel will that container use?
@@ -90,7 +90,7 @@ tasks:
               zh-CN: 镜像自带的内核
             because:
               en: An image brings the files of its Linux, but no kernel. Whichever you choose, the version stays the same.
-              zh-CN: 镜像里只有那种 Linux 的文件，不含内核。无论选哪一种，版本都一样。
+              zh-CN: 镜像里只有那种 Linux 的文件，不含内核。无论选哪一种，内核版本都一样。
           - text:
               en: The kernel of node-1
               zh-CN: node-1 的内核
@@ -103,7 +103,7 @@ tasks:
               zh-CN: Docker 另外启动的小内核
             because:
               en: On Linux, Docker boots nothing. Only on macOS and Windows does it need a virtual machine, to have a Linux kernel at all.
-              zh-CN: 在 Linux 上，Docker 不会另外启动内核。只有在 macOS 和 Windows 上，它才需要一台虚拟机来提供 Linux 内核。
+              zh-CN: 在 Linux 上，Docker 不会另外启动内核。只有在 macOS 和 Windows 上，Docker 才需要一台虚拟机来提供 Linux 内核。
         experiment:
           actions:
             - run: ssh node-1 'for image in alpine ubuntu fedora; do docker run --rm $image uname -r; done | grep -c "$(uname -r)"'
@@ -225,7 +225,7 @@ tasks:
 
 debrief:
   en: Containers are small and start fast because they share a kernel. That also isolates them less than virtual machines, so clusters often run containers inside virtual machines.
-  zh-CN: 容器又小又快，是因为共用一个内核。也正因如此，它的隔离性不如虚拟机，所以集群里的容器常常运行在虚拟机中。
+  zh-CN: 容器又小又快，是因为共用一个内核。也正因如此，容器的隔离性不如虚拟机，所以集群里的容器常常运行在虚拟机中。
 ability:
   en: Start a container, and say why it is faster and smaller than a virtual machine.
   zh-CN: 启动容器，并说出它为什么比虚拟机更快、更小。

@@ -35,7 +35,7 @@ files:
 tasks:
   - ask:
       en: '`backup.yaml` asks for a backup every minute. Apply it, and watch the countdown until two Jobs have finished.'
-      zh-CN: '`backup.yaml` 要求每分钟备份一次。应用它，看着倒计时，等到两个 Job 完成。'
+      zh-CN: '`backup.yaml` 要求每分钟备份一次。应用该文件，留意倒计时，等到两个 Job 完成。'
     wanted:
       en: Two Jobs of `backup` that have succeeded.
       zh-CN: '`backup` 有两个 Job 已成功。'
@@ -128,7 +128,7 @@ tasks:
     predict:
       - ask:
           en: You will schedule a backup every minute, and each takes 150 seconds. What happens when the next one is due and the first is still running?
-          zh-CN: 接下来你要改成每分钟备份一次，而每次要花 150 秒。第二次到点时第一次还没结束，会怎样？
+          zh-CN: 接下来你要改成每分钟备份一次，而每次要花 150 秒。如果该开始第二次备份时，第一次还没结束，会怎样？
         options:
           - text:
               en: Both run at once
@@ -145,10 +145,10 @@ tasks:
               zh-CN: CronJob 可以这样做，但需要你自己设置。
           - text:
               en: The next one waits its turn
-              zh-CN: 第二次排队等待
+              zh-CN: 第二个 Job 排队等待
             because:
               en: A CronJob is not a queue. By default each Job starts on time, whatever is still running.
-              zh-CN: CronJob 不是队列。默认情况下，不管之前的是否还在运行，每个 Job 都按时启动。
+              zh-CN: CronJob 不是队列。默认情况下，不管之前的 Job 是否还在运行，每个 Job 都按时启动。
         experiment: { actions: [*slow, { run: sleep 130 }], goal: *overlap }
     learned:
       en: The default `concurrencyPolicy` is Allow, so slow Jobs pile up.
@@ -156,7 +156,7 @@ tasks:
 
   - ask:
       en: Backups must not overlap, and a running one must be left to finish. Set the right policy, and apply it. `$ kubectl explain cronjob.spec.concurrencyPolicy` lists the choices.
-      zh-CN: 备份不能重叠，而且正在运行的必须让它做完。设置合适的策略并应用。`$ kubectl explain cronjob.spec.concurrencyPolicy` 会列出可选的值。
+      zh-CN: 同一时间只能运行一个备份任务，已经开始的也不能中断。设置合适的策略并应用。`$ kubectl explain cronjob.spec.concurrencyPolicy` 会列出可选的值。
     wanted:
       en: The `concurrencyPolicy` that skips a run while another is active.
       zh-CN: '`concurrencyPolicy` 设为“上一次没结束就跳过这一次”的那个值。'
@@ -175,7 +175,7 @@ tasks:
       replace: [{ from: 'jobTemplate:', to: "concurrencyPolicy: Forbid\n  jobTemplate:" }]
     learned:
       en: With Forbid, no new Job starts while an old one is active. Replace would delete the old Job instead.
-      zh-CN: 设为 Forbid 后，旧的 Job 没结束就不会启动新的。Replace 则会删掉旧的 Job。
+      zh-CN: 设为 Forbid 后，旧的 Job 没结束就不会启动新 Job。Replace 则会删掉旧的 Job。
 
 debrief:
   en: A CronJob creates a Job from its template each time its schedule comes round. Its Jobs may overlap, unless `concurrencyPolicy` says otherwise.

@@ -35,14 +35,14 @@ tasks:
               zh-CN: 保存它，并启动两个 Pod
             because:
               en: To the API server, `replicas` is only a number. A definition describes fields, and says nothing about what to do with them.
-              zh-CN: 对 API 服务器来说，`replicas` 只是一个数字。定义只描述有哪些字段，并没有说拿它们做什么。
+              zh-CN: 对 API 服务器来说，`replicas` 只是一个数字。定义只描述有哪些字段，并没有说这些字段的用途。
           - text:
               en: Store it, and nothing more
               zh-CN: 保存它，仅此而已
             right: true
             because:
               en: There is not even an error or an event, because no controller is responsible for it.
-              zh-CN: 连错误和事件都不会有，因为没有哪个控制器负责它。
+              zh-CN: 连错误和事件都不会有，因为没有哪个控制器负责这种资源。
           - text:
               en: Refuse it until the API server restarts
               zh-CN: 拒绝它，直到 API 服务器重启
@@ -90,7 +90,7 @@ tasks:
 
   - ask:
       en: Apply `website-operator.yaml`. It runs an **operator**, a controller for the new kind, in an ordinary pod. Watch what happens to `blog` once that pod runs.
-      zh-CN: 应用 `website-operator.yaml`。它在一个普通的 Pod 里运行 **Operator**，也就是这种新资源的控制器。看看这个 Pod 启动后 `blog` 有什么变化。
+      zh-CN: 应用 `website-operator.yaml`。它会在一个普通的 Pod 里运行 **Operator**，也就是这种新资源的控制器。看看这个 Pod 启动后 `blog` 有什么变化。
     view: apps
     wanted:
       en: A running operator, and two ready replicas of `blog`.
@@ -101,7 +101,7 @@ tasks:
       apply: website-operator.yaml
     learned:
       en: The operator created a Deployment and a Service that the Website owns, and wrote the Website’s status. The built-in controllers did the rest.
-      zh-CN: Operator 创建了属于这个 Website 的 Deployment 和 Service，并写入了 Website 的 status。其余的由内置控制器完成。
+      zh-CN: Operator 创建了属于这个 Website 的 Deployment 和 Service，并写入了 Website 的 status。其余工作由内置控制器完成。
 
   - ask:
       en: 'Break something: delete the Deployment that the operator made.'
@@ -135,7 +135,7 @@ tasks:
           - objects: { kind: services, name: blog }
         text:
           en: The operator was still running when you deleted the Service, and restored it. Delete it again once the operator’s pod is gone.
-          zh-CN: 删除 Service 时 Operator 还在运行，又把它重建了。等 Operator 的 Pod 消失后，再删一次。
+          zh-CN: 删除 Service 时 Operator 还在运行，所以 Service 又被重建了。等 Operator 的 Pod 消失后，再删一次。
       - text:
           en: Once the operator’s pod is gone, type `$ kubectl delete service blog`
           zh-CN: 等 Operator 的 Pod 消失后，输入 `$ kubectl delete service blog`
@@ -159,7 +159,7 @@ tasks:
       - run: kubectl delete service blog
     learned:
       en: This time nothing heals. Running pods do not need the operator, but without it nobody restores the Service.
-      zh-CN: 这一次没有自愈。已在运行的 Pod 不依赖 Operator，但少了它，Service 就无法恢复。
+      zh-CN: 这一次没有自愈。已在运行的 Pod 不依赖 Operator，但少了 Operator，Service 就无法恢复。
 
   - ask:
       en: With the operator still stopped, delete the Website `blog`. Add `--wait=false`, so that kubectl returns at once.
@@ -177,7 +177,7 @@ tasks:
       run: kubectl delete website blog --wait=false
     learned:
       en: It stays Terminating because of its finalizer. The operator must first remove its entry from the ConfigMap `website-directory`.
-      zh-CN: 因为有 Finalizer，它停在 Terminating。Operator 必须先从 ConfigMap `website-directory` 里删掉对应条目。
+      zh-CN: 因为有 Finalizer，Website 停在 Terminating。Operator 必须先从 ConfigMap `website-directory` 里删掉对应条目。
 
   - ask:
       en: Let the deletion finish, without skipping the clean-up.
@@ -189,7 +189,7 @@ tasks:
             objects: { kind: configmap, name: website-directory, namespace: website-system, where: { 'data["default.blog"]': { exists: true } } }
         text:
           en: The Website is gone, but `website-directory` still lists it, so the clean-up was skipped. Press Undo until it is back, and let the operator remove the finalizer.
-          zh-CN: Website 没了，但 `website-directory` 里还有它的条目，说明清理被跳过了。请点击“撤销”，直到它重新出现，再让 Operator 来移除 Finalizer。
+          zh-CN: Website 没了，但 `website-directory` 里还有它的条目，说明清理被跳过了。请点击“撤销”，直到 Website 重新出现，再让 Operator 来移除 Finalizer。
       - text:
           en: The finalizer waits for the one who added it.
           zh-CN: Finalizer 是谁加上的，就得由谁来移除。
@@ -220,7 +220,7 @@ tasks:
 
 debrief:
   en: A CustomResourceDefinition adds a kind, which the API server only validates and stores. An operator gives it a meaning, and only for as long as it runs.
-  zh-CN: CustomResourceDefinition 增加一种资源，API 服务器只负责校验和保存。让它起作用的是 Operator，Operator 一停，它就不起作用了。
+  zh-CN: CustomResourceDefinition 增加一种资源，API 服务器只负责校验和保存。这种资源要靠 Operator 才能起作用，Operator 一停就不再生效。
 ability:
   en: Add a kind to the cluster, and let an operator act on it.
   zh-CN: 给集群添加新的对象类型，并交给 Operator 处理。

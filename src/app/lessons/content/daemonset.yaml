@@ -90,7 +90,7 @@ tasks:
 
   - ask:
       en: Get an agent onto node-2 as well, and leave its taint `only=data:NoSchedule` in place.
-      zh-CN: 让 node-2 上也运行代理，但不要去掉它的污点 `only=data:NoSchedule`。
+      zh-CN: 让 node-2 上也运行代理，但不要去掉该节点的污点 `only=data:NoSchedule`。
     wanted:
       en: A ready agent on node-2, which keeps its taint.
       zh-CN: node-2 保留污点，上面也有就绪的 agent。
@@ -102,7 +102,7 @@ tasks:
       - when: { objects: { kind: node, name: node-2, where: { 'spec.taints[*].key': { not: only } } } }
         text:
           en: 'node-2 has lost its taint. Put it back: `$ kubectl taint node node-2 only=data:NoSchedule`'
-          zh-CN: node-2 的污点被去掉了。把它加回来：`$ kubectl taint node node-2 only=data:NoSchedule`
+          zh-CN: node-2 的污点被去掉了。请重新添加：`$ kubectl taint node node-2 only=data:NoSchedule`
       - when: { objects: { kind: daemonset, name: agent, where: { spec.template.spec.tolerations: { exists: true }, status.desiredNumberScheduled: 1 } } }
         text:
           en: The DaemonSet still skips a node. A toleration must match the taint’s key `only`, its value `data` and its effect `NoSchedule`.
@@ -121,7 +121,7 @@ tasks:
           - { fault: { type: nodeAdd, node: { name: node-3 } } }
     learned:
       en: Now there is one on each node. Log collectors, network plugins and kube-proxy run this way, and often tolerate every taint.
-      zh-CN: 现在每个节点上都有一个了。日志收集器、网络插件和 kube-proxy 都是这样运行的，而且往往容忍所有污点。
+      zh-CN: 现在每个节点上都有一个代理了。日志收集器、网络插件和 kube-proxy 都是这样运行的，而且往往容忍所有污点。
 
   - ask:
       en: Add a node from the Faults menu.
@@ -139,7 +139,7 @@ tasks:
 
   - ask:
       en: 'Now remove a node: click its name, then **Remove this node** in the inspector.'
-      zh-CN: 现在移除一个节点：点击它的名字，再在检查器里点击**移除这个节点**。
+      zh-CN: 现在移除一个节点：点击节点名称，再在检查器里点击**移除这个节点**。
     hints:
       - when: { objects: { kind: deployment, name: agent } }
         text:
@@ -167,7 +167,7 @@ tasks:
       fault: { type: nodeRemove, node: node-1 }
     learned:
       en: Its pod was cleaned up and not replaced. A Deployment would have started one on another node.
-      zh-CN: 该节点上的 Pod 被清理了，而且不会补建。换成 Deployment，就会在别的节点上再启动一个。
+      zh-CN: 该节点上的 Pod 被清理了，而且不会补建。换成 Deployment，就会在别的节点上再启动一个 Pod。
 
 debrief:
   en: A DaemonSet runs one pod on every node that its template allows, and follows the nodes as they come and go. A tainted node is left out unless the template tolerates it.

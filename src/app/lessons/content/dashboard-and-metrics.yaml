@@ -51,7 +51,7 @@ tasks:
       apply: dashboard.yaml
     learned:
       en: The Dashboard stores nothing. Each table answers the request below it. The real project was retired in January 2026, and recommends Headlamp. The grey note means that Wheelhouse only imitates the Dashboard.
-      zh-CN: Dashboard 自己不保存任何数据。每张表都是它下方那个请求的响应。真实的 Dashboard 项目已于 2026 年 1 月停止维护，官方推荐改用 Headlamp。灰色的提示表示 Wheelhouse 只是模仿 Dashboard，并没有真的运行它。
+      zh-CN: Dashboard 自己不保存任何数据。每张表都来自表下方那个请求的响应。真实的 Dashboard 项目已于 2026 年 1 月停止维护，官方推荐改用 Headlamp。灰色的提示表示 Wheelhouse 只是模仿 Dashboard，并没有真的运行它。
 
   - ask:
       en: Choose the kind **Deployment**, and scale `worker` to two replicas.
@@ -96,7 +96,7 @@ tasks:
               zh-CN: 一整个 CPU，即 1000m
             because:
               en: The kernel throttles it at its limit, even when the node has CPUs to spare.
-              zh-CN: 即使节点有空闲的 CPU，用量一到限制值，内核也会对它限流。
+              zh-CN: 即使节点有空闲的 CPU，用量一到限制值，内核也会对容器限流。
         experiment:
           actions:
             run: sleep 45
@@ -117,7 +117,7 @@ tasks:
       answer: { is: [600m, 600, 600 m, 599m, 599, 601m, 601] }
     learned:
       en: Each kubelet measures its containers, and metrics-server collects the latest values for autoscalers and `kubectl top pods`. In older books this is the job of Heapster, which was retired in 1.13.
-      zh-CN: 每个 kubelet 测量自己的容器，metrics-server 收集最新的数值，供自动扩缩器和 `kubectl top pods` 使用。旧教材里做这件事的是 Heapster，它已在 1.13 退役。
+      zh-CN: 每个 kubelet 测量本节点容器的用量，metrics-server 收集最新的数值，供自动扩缩器和 `kubectl top pods` 使用。旧教材里做这件事的是 Heapster，它已在 1.13 退役。
 
   - ask:
       en: Set **View as** to `default:intern`, and read the refusal. Then give this ServiceAccount the built-in ClusterRole `view`, in this namespace only.
@@ -144,7 +144,7 @@ tasks:
           zh-CN: 输入 `$ kubectl create rolebinding intern --clusterrole=view --serviceaccount=default:intern`
     wanted:
       en: '`intern` may list pods in `default`, but neither delete them nor list those in `kube-system`.'
-      zh-CN: '`intern` 能列出 `default` 里的 Pod，但不能删除，也不能列出 `kube-system` 里的。'
+      zh-CN: '`intern` 能列出 `default` 里的 Pod，但不能删除，也不能列出 `kube-system` 里的 Pod。'
     clues:
       objects: { kind: rolebindings, where: { roleRef.name: view, 'subjects[*].name': intern, 'subjects[*].kind': ServiceAccount } }
     goal:
@@ -162,7 +162,7 @@ tasks:
           - run: kubectl create rolebinding intern --clusterrole=edit --serviceaccount=default:intern
     learned:
       en: The API server decides what each user sees, not the Dashboard. With the role `view`, the intern can list pods, but cannot delete one or read a Secret.
-      zh-CN: 每个用户能看到什么由 API 服务器决定，而不是 Dashboard。有了 `view` 角色，intern 可以列出 Pod，但不能删除 Pod，也不能读取 Secret。
+      zh-CN: 决定每个用户能看到什么的是 API 服务器，而不是 Dashboard。有了 `view` 角色，intern 可以列出 Pod，但不能删除 Pod，也不能读取 Secret。
 
 debrief:
   en: The Dashboard is one more client of the API server, so RBAC decides what it shows. Its charts come from metrics-server, and show what pods use rather than what they request.

@@ -46,7 +46,7 @@ tasks:
       apply: three-disks.yaml
     learned:
       en: Compare how wide the disks are. One node can use the local disk, one zone the cloud disk, and every node the shared file system, whose claim asks for ReadWriteMany.
-      zh-CN: 比较三块磁盘的宽度：本地磁盘只有一个节点能用，云盘限于一个可用区，共享文件系统则所有节点都能用，它的 PVC 申领的访问模式是 ReadWriteMany。
+      zh-CN: 比较三块磁盘的宽度：本地磁盘只有一个节点能用，云盘限于一个可用区，共享文件系统则可供所有节点使用，对应 PVC 的访问模式是 ReadWriteMany。
 
   - ask:
       en: Power off `node-1` with the switch on its card, and wait until its pods are replaced.
@@ -55,7 +55,7 @@ tasks:
       - when: { objects: { kind: node, name: node-2, where: { 'status.conditions[type=Ready].status': Unknown } } }
         text:
           en: '`node-2` is down, but `db` needs it: it is the only other node in the zone of the cloud disk. Power it on, and power off only `node-1`.'
-          zh-CN: '`node-2` 失联了，而 `db` 需要它：云盘所在的可用区里，除了 `node-1` 就只有它。请给它通电，只给 `node-1` 断电。'
+          zh-CN: '`node-2` 失联了，而 `db` 需要它：云盘所在的可用区里，除了 `node-1` 就只有这个节点。请给它通电，只给 `node-1` 断电。'
       - when: { objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 }, count: 0 } }
         text:
           en: '`db` has no pod on `node-1` any more, but the node must lose power while that pod is there. Press Undo, or restart the task.'
@@ -85,7 +85,7 @@ tasks:
             at: pods/default/cache-*
             because:
               en: It does not even get a node. The scheduler knows that its volume exists only on `node-1`.
-              zh-CN: 它连节点都分不到。调度器知道它的卷只存在于 `node-1` 上。
+              zh-CN: 这个 Pod 连节点都分不到。调度器知道它的卷只存在于 `node-1` 上。
           - text:
               en: '`db`, on the cloud disk'
               zh-CN: 用云盘的 `db`
@@ -137,10 +137,10 @@ tasks:
           - objects: { kind: pods, selector: app=db, where: { spec.nodeName: node-1 } }
         text:
           en: The old `db` pod, the one on `node-1`, is still there. Only deleting that pod with `--force` skips the wait for its kubelet.
-          zh-CN: '`node-1` 上那个旧的 `db` Pod 还在。要删除的是它，而且只有加上 `--force`，才不必等 kubelet 确认。'
+          zh-CN: '`node-1` 上那个旧的 `db` Pod 还在。要删除的正是这个 Pod，而且只有加上 `--force`，才不必等 kubelet 确认。'
       - text:
           en: '`$ kubectl get pods -o wide` shows its name.'
-          zh-CN: '`$ kubectl get pods -o wide` 会显示它的名字。'
+          zh-CN: '`$ kubectl get pods -o wide` 会显示Pod 的名字。'
       - text:
           en: 'Or select it: `$ kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`'
           zh-CN: 也可以用条件选中它：`$ kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force`
@@ -148,7 +148,7 @@ tasks:
       run: kubectl delete pods -l app=db --field-selector spec.nodeName=node-1 --force
     learned:
       en: The old pod is gone, but that alone does not free a disk. The attach/detach controller gives a silent node six minutes to unmount it, and then detaches it by force.
-      zh-CN: 旧 Pod 没了，但光是这样还不能释放磁盘。对于失联的节点，控制器会留出六分钟等它卸载，之后才强制解除挂接。
+      zh-CN: 旧 Pod 没了，但光是这样还不能释放磁盘。对于失联的节点，控制器会留出六分钟等它卸载卷，之后才强制解除挂接。
 
   - ask:
       en: You know that the machine is off, so say so instead of waiting. Give `node-1` the taint `node.kubernetes.io/out-of-service=nodeshutdown:NoExecute`.
@@ -177,7 +177,7 @@ tasks:
       run: kubectl taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute
     learned:
       en: The disk followed its pod to `node-2`, with the old diary on it. The taint alone would have been enough, because it also removes the node’s pods. `cache` must still wait for `node-1`.
-      zh-CN: 磁盘带着原来的日记，跟着 Pod 到了 `node-2`。其实只加这个污点就够了，它也会清除节点上的 Pod。`cache` 仍然只能等 `node-1` 恢复。
+      zh-CN: 磁盘带着原来的日记，跟着 Pod 到了 `node-2`。其实只加这个污点就够了，节点上的 Pod 也会随之清除。`cache` 仍然只能等 `node-1` 恢复。
 
   - ask:
       en: Older books name Ceph or GlusterFS directly in the pod. Apply `old-ceph.yaml` to see what happens today.
@@ -221,7 +221,7 @@ tasks:
         - { from: "monitors: ['192.0.2.10:6789']", to: 'claimName: photos' }
     learned:
       en: It shares the volume of `photos`. Only the claim’s `storageClassName` says what kind of storage that is.
-      zh-CN: 它和 `photos` 共用同一个卷。背后是哪种存储，只由 PVC 的 `storageClassName` 决定。
+      zh-CN: 新 Pod 和 `photos` 共用同一个卷。背后是哪种存储，只由 PVC 的 `storageClassName` 决定。
 
 debrief:
   en: 'Data follows a pod only as far as its storage reaches: one node, one zone or the whole cluster. A disk that attaches to one node moves only once that node is known to have let go.'

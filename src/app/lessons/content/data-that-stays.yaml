@@ -69,7 +69,7 @@ tasks:
       replace: [{ from: 'emptyDir: {}', to: 'persistentVolumeClaim: {claimName: book}' }]
     learned:
       en: The claim waited until the scheduler had chosen a node for the pod. Then the cluster made a PersistentVolume for it, which the container sees as the folder `/book`.
-      zh-CN: PVC 先等调度器为 Pod 选好节点。随后集群为它创建了持久卷（PV），在容器里就是 `/book` 这个目录。
+      zh-CN: 调度器为 Pod 选好节点后，集群才为 PVC 创建了持久卷（PV）。这个卷在容器里就是 `/book` 这个目录。
 
   - ask:
       en: Delete the pod, and watch the diary when its replacement starts.
@@ -146,7 +146,7 @@ tasks:
             right: true
             because:
               en: “Persistent” means that it outlives pods, not that it outlives its claim.
-              zh-CN: “持久”指的是 Pod 删除后它还在，并不保证 PVC 删除后它还在。
+              zh-CN: “持久”指的是 删除 Pod 后卷还在，并不保证删除 PVC 后卷也还在。
           - text:
               en: It waits for a new claim named `book`
               zh-CN: 等待下一个名为 `book` 的 PVC

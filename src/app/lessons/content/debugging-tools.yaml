@@ -52,25 +52,25 @@ setup:
 tasks:
   - ask:
       en: The pod `orders` runs, but it has restarted once. Read `$ kubectl logs orders`, and then run that again with `--previous`. Enter the number of the order that made it crash.
-      zh-CN: Pod `orders` 正在运行，但它重启过一次。先看 `$ kubectl logs orders`，再加上 `--previous` 看一次。是哪个订单让它崩溃的？填入订单号。
+      zh-CN: Pod `orders` 正在运行，但重启过一次。先看 `$ kubectl logs orders`，再加上 `--previous` 看一次。是哪个订单让它崩溃的？填入订单号。
     predict:
       - ask:
           en: The program in the pod `orders` printed an error and crashed. The kubelet restarted it, and now it runs. What does `$ kubectl logs orders` show?
-          zh-CN: Pod `orders` 里的程序打印了一条错误后崩溃了。kubelet 重启了它，现在运行正常。`$ kubectl logs orders` 会显示什么？
+          zh-CN: Pod `orders` 里的程序打印了一条错误后崩溃了。经 kubelet 重启，程序现已正常运行。`$ kubectl logs orders` 会显示什么？
         options:
           - text:
               en: Everything since the pod was created
               zh-CN: Pod 创建以来的全部输出
             because:
               en: A log belongs to one container, and a restart makes a new container.
-              zh-CN: 日志属于某一个容器，而重启得到的是新容器。
+              zh-CN: 日志属于某一个容器，而重启会创建新的容器。
           - text:
               en: Only the lines since the restart
               zh-CN: 只有重启之后的输出
             right: true
             because:
               en: The new container has a new log, with no sign of the crash.
-              zh-CN: 新容器的日志从头记起，看不出崩溃过。
+              zh-CN: 新容器的日志从头记起，看不出程序曾经崩溃。
           - text:
               en: The kubelet’s report of the crash
               zh-CN: kubelet 对这次崩溃的报告
@@ -95,7 +95,7 @@ tasks:
       - run: kubectl logs orders --previous
     learned:
       en: '`--previous` reads the container before the current one. That log goes with the pod, so read it before you delete a pod that crashes.'
-      zh-CN: '`--previous` 读的是上一个容器的日志。Pod 一删，这份日志也就没了，所以删除崩溃的 Pod 之前要先看它。'
+      zh-CN: '`--previous` 读的是上一个容器的日志。Pod 一删，这份日志也就没了，所以删除崩溃的 Pod 之前要先查看日志。'
 
   - ask:
       en: 'The pod `menu` has one container, `app`, with a web server. Try to run a tool in it, for example to list its processes: `$ kubectl exec menu -- ps`'
@@ -103,7 +103,7 @@ tasks:
     hints:
       - text:
           en: 'Type the command in the terminal. It is meant to fail: read the end of the error.'
-          zh-CN: 在终端里输入这条命令。它本来就会失败，请看报错的结尾。
+          zh-CN: 在终端里输入这条命令。失败是正常的，请看报错的结尾。
     wanted:
       en: An attempt to run a tool such as `ps` in the container `app` of `menu`.
       zh-CN: 尝试在 `menu` 的容器 `app` 里运行 `ps` 之类的工具。
@@ -125,7 +125,7 @@ tasks:
           zh-CN: '`-c` 用来指定容器：`$ kubectl exec menu -c tools -- ps`'
       - text:
           en: If the server is not in the list, `--target` was missing. An added container cannot be changed, so add another with a new name.
-          zh-CN: 如果列表里没有服务器，说明漏了 `--target`。加进去的容器不能修改，请换个名字再加一个。
+          zh-CN: 如果列表里没有服务器进程，说明漏了 `--target`。加进去的容器不能修改，请换个名字再加一个。
     wanted:
       en: A debug container with `--target=app`, and `ps` run in it.
       zh-CN: 添加带 `--target=app` 的调试容器，并在其中运行 `ps`。
@@ -150,16 +150,16 @@ tasks:
           - run: kubectl exec menu -c tools -- ps
     learned:
       en: '`debug` added an **ephemeral container**, without a restart. It shares the pod’s network, and `--target` lets it see the server’s process, `whoami`. With `-it` and no command, you get a shell at once.'
-      zh-CN: '`debug` 往 Pod 里加入了一个**临时容器**，不需要重启。它与 Pod 共用网络，`--target` 还让它看得到服务器的进程 `whoami`。如果加上 `-it` 且不写命令，就直接进入 shell。'
+      zh-CN: '`debug` 往 Pod 里加入了一个**临时容器**，不需要重启。它与 Pod 共用网络，`--target` 还让它能看到服务器的进程 `whoami`。如果加上 `-it` 且不写命令，就直接进入 shell。'
 
   - ask:
       en: '`menu` listens on port 8080, but has no Service. Open a tunnel to it from a port of your own machine, such as 9000: `$ kubectl port-forward pod/menu 9000:8080 &`. Then request that port, `localhost:9000`, with `curl`.'
-      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的一个端口（比如 9000）开一条连接它的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问这个端口，即 `localhost:9000`。'
+      zh-CN: '`menu` 监听 8080 端口，但没有 Service。从你本机的一个端口（比如 9000）开一条通往该 Pod 的隧道：`$ kubectl port-forward pod/menu 9000:8080 &`。再用 `curl` 访问这个端口，即 `localhost:9000`。'
     view: flow
     hints:
       - text:
           en: Your own port comes first, and the pod’s second. The `&` leaves the command running while you type the next.
-          zh-CN: 本机的端口写在前面，Pod 的写在后面。`&` 让命令在后台继续运行，你可以接着输入下一条。
+          zh-CN: 本机的端口写在前面，Pod 的端口写在后面。`&` 让命令在后台继续运行，你可以接着输入下一条。
       - text:
           en: While the tunnel is open, type `$ curl localhost:9000`
           zh-CN: 趁隧道开着，输入 `$ curl localhost:9000`
@@ -191,8 +191,8 @@ tasks:
 
 debrief:
   en: Use `logs --previous` after a restart, and `debug` when an image has no tools. `port-forward` reaches one pod without publishing it, for as long as the command runs.
-  zh-CN: 容器重启过，就用 `logs --previous`；镜像里没有工具，就用 `debug`。`port-forward` 不必对外发布就能访问一个 Pod，命令一结束，隧道也就关闭。
+  zh-CN: 容器重启过，就用 `logs --previous`；镜像里没有工具，就用 `debug`。用 `port-forward` 可以访问未对外发布的 Pod，命令一结束，隧道也就关闭。
 ability:
   en: Examine a pod that has crashed, has no tools, or is not published.
-  zh-CN: 检查崩溃过的、没有工具的或未对外发布的 Pod。
+  zh-CN: 检查曾经崩溃、缺少工具或未对外发布的 Pod。
 docs: /docs/tasks/debug/debug-application/debug-running-pod/

@@ -76,7 +76,7 @@ tasks:
           zh-CN: '`web` 有两个副本了，但这个数不是通过文件设置的。在 `web.yaml` 里写上 `replicas: 2`，再点击**应用**。'
       - text:
           en: One field says how many pods there should be.
-          zh-CN: 有一个字段写的是应有多少个 Pod。
+          zh-CN: 有一个字段用来指定 Pod 的数量。
       - text:
           en: 'Set `replicas: 2`, and click **Apply**.'
           zh-CN: '改成 `replicas: 2`，再点击**应用**。'
@@ -117,7 +117,7 @@ tasks:
           zh-CN: 输入 `$ kubectl delete pods --all`
     wanted:
       en: All pods deleted, with the Deployment left in place.
-      zh-CN: 所有 Pod 都删除，Deployment 保留不动。
+      zh-CN: 删除所有 Pod，保留 Deployment。
     goal:
       - objects: { kind: pods, selector: run, count: 0 }
       - objects: { kind: deployment, name: web, where: { status.readyReplicas: 2 } }
@@ -133,7 +133,7 @@ tasks:
           - apply: web.yaml
     learned:
       en: 'The pods that you ran yourself have no controller. The controller of `web` saw too few pods and created new ones, so now it has nothing to do. Scroll down to **Recent passes**, and choose one that creates pods.'
-      zh-CN: '你手动运行的 Pod 没有控制器管理。`web` 的控制器发现 Pod 少了，已经补上，所以现在无事可做。向下滚动到**最近几轮**，选中创建了 Pod 的那一轮看看。'
+      zh-CN: '你手动运行的 Pod 没有控制器管理。`web` 的控制器发现 Pod 少了，已经将其补齐，所以现在无事可做。向下滚动到**最近几轮**，选中创建了 Pod 的那一轮看看。'
 
   - ask:
       en: 'Repair it by hand: run the pod `one` again. Suppose that your script breaks off there. Start it from the top, by giving the same command a **second** time.'
@@ -170,11 +170,11 @@ tasks:
       - run: kubectl run one --image=nginx:1.27
     learned:
       en: The step fails, because it assumed where you start. You must find out what is missing yourself.
-      zh-CN: 这一步失败了，因为它假定 Pod 还不存在。还缺什么，只能由你自己查清楚。
+      zh-CN: 这一步失败了，因为命令假定 Pod 还不存在。还缺什么，只能由你自己查清楚。
 
   - ask:
       en: Scale `web` to five with a command. Then apply `web.yaml` again, without changing it.
-      zh-CN: 用命令把 `web` 扩容到五个。然后不改 `web.yaml`，再应用一次。
+      zh-CN: 用命令把 `web` 扩容到五个副本。然后不改 `web.yaml`，再应用一次。
     predict:
       - ask:
           en: 'You are about to scale `web` to five pods with a command, and then apply the unchanged file with `replicas: 2` again. How many pods will `web` end with?'
@@ -185,20 +185,20 @@ tasks:
               zh-CN: 五个，因为文件没有变
             because:
               en: Apply compares the file with the object in the cluster, and that had changed.
-              zh-CN: 应用时，文件要和集群里的对象比较，而对象已经变了。
+              zh-CN: 应用时会比较文件和集群里的对象，而对象已经变了。
           - text:
               en: Two, since that is what the file says
               zh-CN: 两个，以文件为准
             right: true
             because:
               en: Apply sets every field that the file names, so it also undoes changes that were made by hand.
-              zh-CN: 文件里写了的字段都会被改回去，手动做的修改也就撤销了。
+              zh-CN: 文件里写明的字段都会恢复原值，手动做的修改也就撤销了。
           - text:
               en: Seven, since it adds two
               zh-CN: 七个，因为又加了两个
             because:
               en: The file is not a step. It says how many pods there should be in all.
-              zh-CN: 文件不是一个步骤，它写的是总共应有多少个 Pod。
+              zh-CN: 文件描述的不是步骤，而是总共应有多少个 Pod。
         experiment:
           actions: &drift
             - run: kubectl scale deployment web --replicas=5
@@ -223,7 +223,7 @@ tasks:
           zh-CN: '确认文件里写的是 `replicas: 2`，再点击**应用**。'
     wanted:
       en: '`web` scaled to five with a command, and then the file with two replicas applied.'
-      zh-CN: 先用命令把 `web` 扩到五个，再应用写着两个副本的文件。
+      zh-CN: 先用命令把 `web` 扩到五个副本，再应用副本数为二的文件。
     steps:
       - text:
           en: Scale `web` to five with a command

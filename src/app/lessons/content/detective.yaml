@@ -60,13 +60,13 @@ tasks:
             objects: { kind: deployment, name: bakery, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { contains: ngnix } } }
         text:
           en: You changed the Deployment, but the file that was last applied still has the mistake. Correct `bakery.yaml`, and apply it.
-          zh-CN: 你改了 Deployment，但上次应用的文件里错误还在。请改好 `bakery.yaml` 再应用。
+          zh-CN: 你改了 Deployment，但上次应用的文件里仍有错误。请改好 `bakery.yaml` 再应用。
       - text:
           en: 'List the pods and read their status. Then describe one: its events are at the end.'
           zh-CN: 先列出 Pod，看看状态，再用 `describe` 查看其中一个，事件在输出的末尾。
       - text:
           en: '`$ kubectl describe pods -l app=bakery` names the image that cannot be pulled. Read it letter by letter.'
-          zh-CN: '`$ kubectl describe pods -l app=bakery` 会指出哪个镜像拉不下来。逐个字母读一遍。'
+          zh-CN: '`$ kubectl describe pods -l app=bakery` 会指出哪个镜像拉不下来。请逐个字母核对镜像名。'
     wanted:
       en: Exactly two pods of `bakery`, both ready, and the corrected file applied.
       zh-CN: '`bakery` 正好有两个 Pod，都已就绪，而且改好的文件已经应用。'
@@ -78,15 +78,15 @@ tasks:
       replace: [{ from: ngnix, to: nginx }]
     learned:
       en: 'ErrImagePull: there is no image `ngnix`. The API server cannot know that; only the kubelet that pulls it finds out.'
-      zh-CN: ErrImagePull：没有叫 `ngnix` 的镜像。API 服务器无从得知，只有去拉取的 kubelet 才会发现。
+      zh-CN: ErrImagePull：没有叫 `ngnix` 的镜像。API 服务器无从得知，只有拉取镜像的 kubelet 才会发现。
 
   - ask:
       en: 'Try the colleague’s probe as it is: remove the `#` before its three lines in `bakery.yaml`, apply the file, and watch the pods.'
-      zh-CN: 原样试试同事写的探针：在 `bakery.yaml` 里去掉那三行前面的 `#`，应用文件，观察 Pod。
+      zh-CN: 先照原样试用同事写的探针：在 `bakery.yaml` 里去掉那三行前面的 `#`，应用文件，观察 Pod。
     predict:
       - ask:
           en: Both servers are healthy. You are about to add a colleague’s liveness probe, which has a mistake and always fails. What will happen?
-          zh-CN: 两个服务器都很健康。接下来你要加上同事写的存活探针，但它写错了，每次都会失败。结果会怎样？
+          zh-CN: 两个服务器都很健康。接下来你要加上同事写的存活探针，但探针配置有误，每次检查都会失败。结果会怎样？
         options:
           - text:
               en: The new pods run on, but are never ready
@@ -106,7 +106,7 @@ tasks:
               zh-CN: Deployment 回滚到旧的 Pod
             because:
               en: A Deployment never rolls back by itself. Here the new pods even counted as ready, so the old ones are gone.
-              zh-CN: Deployment 从不自动回滚。何况新 Pod 一启动就算就绪，旧的已经被删掉了。
+              zh-CN: Deployment 从不自动回滚。何况新 Pod 一启动就算就绪，旧 Pod 已经被删掉了。
         experiment:
           actions:
             - &probe
@@ -138,12 +138,12 @@ tasks:
 
   - ask:
       en: Find out why the probe fails on a healthy server, and correct it.
-      zh-CN: 查明探针为什么在健康的服务器上也会失败，并改正它。
+      zh-CN: 查明探针为什么在健康的服务器上也会失败，并加以改正。
     hints:
       - when: { objects: { kind: deployment, name: bakery, where: { 'spec.template.spec.containers[0].livenessProbe': { exists: false } } } }
         text:
           en: The probe is gone, so nothing would notice a server that hangs. Put it back, and correct it.
-          zh-CN: 探针被去掉了，服务器卡死时就没人发现。请把它加回来，再改正。
+          zh-CN: 探针被去掉了，服务器卡死时就没人发现。请把探针加回来，再改正。
       - text:
           en: 'Each failure is an event: `$ kubectl get events --field-selector reason=Unhealthy`'
           zh-CN: 每次失败都会留下事件：`$ kubectl get events --field-selector reason=Unhealthy`
@@ -173,7 +173,7 @@ tasks:
 
   - ask:
       en: 'Open the shop: apply `service.yaml`. It holds the third mistake. Find and correct it, so that the pod `customer` can reach `http://bakery`. All of them are in one **namespace**, a named group of objects.'
-      zh-CN: 开门营业：应用 `service.yaml`。第三个错误就在里面。找到并改正它，让 Pod `customer` 能访问 `http://bakery`。它们都在同一个**命名空间**里，也就是同一组对象。
+      zh-CN: 开门营业：应用 `service.yaml`。第三个错误就在里面。请找出并改正，让 Pod `customer` 能访问 `http://bakery`。这些对象同属一个**命名空间**，即一个有名字的对象分组。
     hints:
       - text:
           en: Does the Service have endpoints? `$ kubectl describe service bakery`
@@ -181,7 +181,7 @@ tasks:
       - when: { objects: { kind: service, name: bakery, where: { spec.selector.app: { not: bakery } } } }
         text:
           en: 'Compare its `selector` with the labels of the pods: `$ kubectl get pods --show-labels`'
-          zh-CN: 把它的 `selector` 和 Pod 的标签对比一下：`$ kubectl get pods --show-labels`
+          zh-CN: 把 Service 的 `selector` 和 Pod 的标签对比一下：`$ kubectl get pods --show-labels`
     wanted:
       en: A request from `customer` to `http://bakery` that can reach a server.
       zh-CN: 从 `customer` 访问 `http://bakery` 的请求能到达服务器。
@@ -193,7 +193,7 @@ tasks:
           objects: { kind: service, name: bakery }
       - text:
           en: Correct it, so that `customer` gets through
-          zh-CN: 改正它，让 `customer` 能访问
+          zh-CN: 改正后让 `customer` 能访问
         entries: [1]
     goal:
       connects: { from: run=customer, to: bakery, port: 80 }
@@ -203,11 +203,11 @@ tasks:
         replace: [{ from: bakrey, to: bakery }]
     learned:
       en: 'A selector that matches nothing is not an error: the pods might be created later. When a Service does not respond, first check that it has endpoints.'
-      zh-CN: 选择算符什么都没选中并不算错误，因为 Pod 可能稍后才创建。所以 Service 没有响应时，先看它有没有端点。
+      zh-CN: 选择算符没有选中任何 Pod 并不算错误，因为 Pod 可能稍后才创建。所以 Service 没有响应时，先看它有没有端点。
 
 debrief:
   en: The API server checks a manifest’s form, not whether it will work. Read a pod’s status, then its events, and then the endpoints of its Service.
-  zh-CN: API 服务器只检查清单的格式，不管它能不能跑起来。排查时先看 Pod 的状态，再看事件，最后看 Service 的端点。
+  zh-CN: API 服务器只检查清单的格式，不管应用能不能跑起来。排查时先看 Pod 的状态，再看事件，最后看 Service 的端点。
 ability:
   en: Find out why an application does not work, from its status, events and endpoints.
   zh-CN: 根据状态、事件和端点，查出应用为什么不能用。

@@ -41,11 +41,11 @@ setup:
 tasks:
   - ask:
       en: The host stores Deployment `web` with eight replicas, but no pod runs anywhere. Change `policy.yaml` so that member1 gets half of them and the others a quarter each, and apply it.
-      zh-CN: 联邦控制平面上保存着八副本的 Deployment `web`，但各集群都没有 Pod。修改 `policy.yaml`，让 member1 分到一半，另外两个各分四分之一，然后应用。
+      zh-CN: 联邦控制平面上保存着有八个副本的 Deployment `web`，但各集群都没有 Pod。修改 `policy.yaml`，让 member1 分到一半，另外两个各分四分之一，然后应用。
     hints:
       - text:
           en: Replicas are divided by `weight`. The second entry gives its weight to each of its two clusters.
-          zh-CN: 副本按 `weight` 分配。第二个条目里的两个集群，各自都有这个权重。
+          zh-CN: 副本按 `weight` 分配。第二个条目的权重对其中两个集群分别生效。
       - when:
           - output: { of: "kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].replicas}'", matches: '\d' }
           - not: { output: { of: "kubectl --context karmada get resourcebinding web-deployment -o 'jsonpath={.spec.clusters[*].replicas}'", equals: 4 2 2 } }
@@ -74,7 +74,7 @@ tasks:
 
   - ask:
       en: Each member is a whole cluster. Click **member2** to enter it, or give kubectl `--context member2`. How many replicas does its own Deployment `web` ask for?
-      zh-CN: 每个成员都是一个完整的集群。点击 **member2** 进入，或者给 kubectl 加上 `--context member2`。它自己的 Deployment `web` 要求几个副本？
+      zh-CN: 每个成员都是一个完整的集群。点击 **member2** 进入，或者给 kubectl 加上 `--context member2`。该集群的 Deployment `web` 要求几个副本？
     hints:
       - text:
           en: Type `$ kubectl --context member2 get deployment web`
@@ -113,19 +113,19 @@ tasks:
             right: true
             because:
               en: A cluster that does not answer may be running well, and moving everything could overload the others.
-              zh-CN: 不响应的集群也许运行得好好的，贸然全部迁走，还可能压垮其他集群。
+              zh-CN: 没有响应的集群也许运行正常，贸然迁走全部副本，还可能压垮其他集群。
           - text:
               en: Start them in the other members
               zh-CN: 在其他成员里重新启动
             because:
               en: A cluster does that for a lost node, after five minutes. Karmada does it for a lost cluster only if you ask for it.
-              zh-CN: 节点失联五分钟后，集群会这么做。但集群失联时，除非你明确要求，否则 Karmada 不会。
+              zh-CN: 节点失联五分钟后，集群会这么做。但集群失联时，除非你明确要求，否则 Karmada 不会这么做。
           - text:
               en: Stop them until member1 is back
               zh-CN: 先停掉，等 member1 恢复
             because:
               en: Karmada has no way to reach them, and a member needs no host to keep its pods running.
-              zh-CN: Karmada 已经联系不上它们，而成员集群不靠联邦控制平面也能让 Pod 继续运行。
+              zh-CN: Karmada 已经联系不上这些副本，而成员集群不靠联邦控制平面也能让 Pod 继续运行。
         experiment:
           actions:
             - visitors: { service: web, rate: 0 }
@@ -142,7 +142,7 @@ tasks:
     solution: *cut
     learned:
       en: The load balancer avoids member1 within seconds. But its four replicas are out of reach, and the rest carry all the load.
-      zh-CN: 负载均衡器几秒内就绕开了 member1。但它的四个副本已无法访问，全部负载都压在其余副本上。
+      zh-CN: 负载均衡器几秒内就绕开了 member1。但该集群的四个副本已无法访问，全部负载都压在其余副本上。
 
   - ask:
       en: Switch **Failover** on, so that all eight replicas run in the clusters that are left.
@@ -179,7 +179,7 @@ tasks:
                 - { key: cluster.karmada.io/not-ready, effect: NoExecute }
     learned:
       en: The switch applies a ClusterTaintPolicy. Its NoExecute taint evicts the workload from a cluster, as a node’s taint evicts pods. Real Karmada also needs two flags to allow that.
-      zh-CN: 这个开关应用了一条 ClusterTaintPolicy。它的 NoExecute 污点把工作负载逐出集群，就像节点污点驱逐 Pod 一样。真实的 Karmada 还需要开启两个参数才会这样做。
+      zh-CN: 这个开关应用了一条 ClusterTaintPolicy。该策略的 NoExecute 污点会把工作负载逐出集群，就像节点污点驱逐 Pod 一样。真实的 Karmada 还需要开启两个参数才会这样做。
 
   - ask:
       en: Leave member1 cut off. The host reports eight ready replicas. How many pods of `web` really run, in all three members together?
@@ -191,7 +191,7 @@ tasks:
           zh-CN: 八个是联邦控制平面看得到的数量。member1 只是断开了，并没有停止运行。
       - text:
           en: 'Ask each member, also the one that is cut off: `$ kubectl --context member1 get pods`'
-          zh-CN: 每个成员都查一遍，包括断开的那个：`$ kubectl --context member1 get pods`
+          zh-CN: 每个成员都查一遍，包括已断开的成员：`$ kubectl --context member1 get pods`
     wanted:
       en: In the answer box, the sum of the web pods in all three members.
       zh-CN: 在答案框里填入三个成员里 web 的 Pod 总数。
@@ -199,7 +199,7 @@ tasks:
       answer: { is: ['12', twelve, 十二] }
     learned:
       en: While member1 is cut off, the host cannot delete its four pods, and a member runs on without the host. After **Reconnect**, Karmada removes them.
-      zh-CN: member1 断开期间，联邦控制平面连不上它，删不掉那四个 Pod，而成员集群自己照样运行。点击**恢复**，Karmada 就会清理它们。
+      zh-CN: member1 断开期间，联邦控制平面连不上它，删不掉那四个 Pod，而成员集群自己照样运行。点击**恢复**，Karmada 就会清理这些 Pod。
 
 debrief:
   en: A federation does for clusters what a cluster does for nodes. Failover is off by default, because a cluster that looks dead may still be running your application.

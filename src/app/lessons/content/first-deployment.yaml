@@ -37,7 +37,7 @@ files:
 tasks:
   - ask:
       en: '`servers.yaml` in the editor asks for three web servers. Apply it, and follow the steps until all three are running.'
-      zh-CN: 编辑器里的 `servers.yaml` 要求运行三个 Web 服务器。应用它，一步步看下去，直到三个都运行起来。
+      zh-CN: 编辑器里的 `servers.yaml` 要求运行三个 Web 服务器。应用该文件，逐步观察，直到三个服务器都运行起来。
     hint:
       en: The Apply button is below the editor; Ctrl+Enter does the same. “Skip to result” goes straight to the end.
       zh-CN: “应用”按钮在编辑器下方，也可以按 Ctrl+Enter。点“跳到结果”可以直接看到结果。
@@ -58,7 +58,7 @@ tasks:
 
   - ask:
       en: A new pod has no node yet. Which component assigns one?
-      zh-CN: 新建的 Pod 还没有节点。由哪个组件来为它分配？
+      zh-CN: 新建的 Pod 还没有节点。由哪个组件来分配节点？
     options:
       - text:
           en: The Deployment controller
@@ -72,7 +72,7 @@ tasks:
         right: true
         because:
           en: It watches for pods without a node, picks a node for each and binds the pod to it. That node’s kubelet then starts the pod.
-          zh-CN: 它监视还没有节点的 Pod，为每个选好节点，再把 Pod 绑定上去；启动 Pod 则由那个节点的 kubelet 负责。
+          zh-CN: 它监视还没有节点的 Pod，逐一选好节点并完成绑定；启动 Pod 则由那个节点的 kubelet 负责。
       - text:
           en: The kubelet with the most room
           zh-CN: 最空闲的 kubelet
@@ -121,7 +121,7 @@ tasks:
 
 debrief:
   en: You store the desired state through the API server, and controllers create the pods for it. The scheduler gives each pod a node, and that node’s kubelet starts it.
-  zh-CN: 你通过 API 服务器保存期望状态，控制器据此创建 Pod。调度器为每个 Pod 选定节点，再由那个节点的 kubelet 启动它。
+  zh-CN: 你通过 API 服务器保存期望状态，控制器据此创建 Pod。调度器为每个 Pod 选定节点，再由那个节点的 kubelet 负责启动。
 ability:
   en: Apply a Deployment, and say which component does what with it.
   zh-CN: 应用 Deployment，并说出各个组件分别做了什么。

@@ -42,7 +42,7 @@ tasks:
       apply: hello.yaml
     learned:
       en: You only said what you want. The **API server**, which takes every request, stored your pod. The **scheduler** picked a node for it. On that node, the **kubelet** started its container.
-      zh-CN: 你只是提出了要求。接收所有请求的 **API 服务器**保存了这个 Pod，**调度器**为它挑了一个节点，那个节点上的 **kubelet** 再启动它的容器。
+      zh-CN: 你只是提出了要求。接收所有请求的 **API 服务器**保存了这个 Pod，**调度器**为它挑了一个节点，再由该节点上的 **kubelet** 启动容器。
 
   - ask:
       en: Now start a pod of your own. In line 4 of `hello.yaml`, replace `hello` with a name that you choose, such as your own in lower case. Apply the file, and find your pod in the view.
@@ -57,7 +57,7 @@ tasks:
               zh-CN: 还是这个 Pod，换了新名字
             because:
               en: A pod cannot be renamed. Kubernetes knows it by its name, so another name means another pod.
-              zh-CN: Pod 不能改名。Kubernetes 靠名字区分它们，名字不同就是另一个 Pod。
+              zh-CN: Pod 不能改名。Kubernetes 靠名字区分 Pod，名字不同就是另一个 Pod。
           - text:
               en: Two pods
               zh-CN: 两个 Pod
@@ -83,7 +83,7 @@ tasks:
           zh-CN: '只改 `metadata:` 下面的那个名字，冒号后的空格要保留，例如 `name: li-hua`。然后点击**应用**。'
     wanted:
       en: A second pod beside `hello`, named in line 4 with a name such as `li-hua`.
-      zh-CN: 除 `hello` 之外再有一个 Pod，名字写在第 4 行，比如 `li-hua`。
+      zh-CN: 除 `hello` 之外还有一个 Pod，名字在第 4 行指定，比如 `li-hua`。
     goal:
       - objects: { kind: pods, where: { metadata.name: { not: hello }, status.phase: Running } }
       - objects: { kind: pods, name: hello }
@@ -98,11 +98,11 @@ tasks:
       - actions: { apply: hello.yaml, replace: [{ from: 'name: server', to: 'name: li-hua' }] }
     learned:
       en: The pod with the new name is yours, and has its own colour in the view. Kubernetes found a node for it too.
-      zh-CN: 叫新名字的那个 Pod 就是你的，它在视图中有自己的颜色。Kubernetes 同样替它找好了节点。
+      zh-CN: 使用新名字的就是你的 Pod，它在视图中有自己的颜色。Kubernetes 同样替它找好了节点。
 
   - ask:
       en: 'Kubernetes notes what happens to a pod as an **event**, such as Scheduled (given a node) or Pulled (image downloaded). List those of the first pod: `kubectl describe pod hello`. Which event is at the very end?'
-      zh-CN: Pod 经历的每件事，Kubernetes 都会记成一个**事件**，比如 Scheduled 表示分到了节点，Pulled 表示镜像已下载。列出第一个 Pod 的事件：`kubectl describe pod hello`。输出的最末尾是哪个事件？
+      zh-CN: Kubernetes 会把 Pod 经历的每件事都记成一个**事件**，比如 Scheduled 表示分到了节点，Pulled 表示镜像已下载。列出第一个 Pod 的事件：`kubectl describe pod hello`。输出的最末尾是哪个事件？
     options:
       - text:
           en: Scheduled
@@ -143,7 +143,7 @@ tasks:
       run: kubectl exec hello -- curl -s http://hello
     learned:
       en: 'That was its page. A pod knows its own name, but other pods cannot call it by that name. What a program prints is its **log**, and this one has noted your visit: `kubectl logs hello`'
-      zh-CN: 刚才输出的就是它的网页。Pod 认得自己的名字，但别的 Pod 不能用这个名字访问它。程序打印的内容叫**日志**，里面记下了你的这次访问：`kubectl logs hello`
+      zh-CN: 刚才输出的就是服务器返回的网页。Pod 能解析自己的名字，但别的 Pod 不能用这个名字访问它。程序打印的内容叫**日志**，里面记下了你的这次访问：`kubectl logs hello`
 
   - ask:
       en: 'Delete the first pod, and watch both nodes: `kubectl delete pod hello`'
@@ -164,14 +164,14 @@ tasks:
               zh-CN: 在另一个节点上新建一个来顶替它
             because:
               en: Kubernetes does not replace every lost pod. Something such as a Deployment has to ask for one, and you created only pods.
-              zh-CN: Kubernetes 并不会补建每一个消失的 Pod。只有 Deployment 之类提出要求时才会补建，而你创建的只有 Pod 本身。
+              zh-CN: Kubernetes 并不会补建每一个消失的 Pod。只有 Deployment 等对象提出要求时才会补建，而你创建的只有 Pod 本身。
           - text:
               en: 'Nothing at all: the pod stays deleted'
               zh-CN: 什么也不做，删了就没了
             right: true
             because:
               en: The pod was the only record that you wanted this program to run.
-              zh-CN: “运行这个程序”的要求只记录在 Pod 里，删掉它，要求也就没有了。
+              zh-CN: “运行这个程序”的要求只记录在 Pod 里，Pod 一删，这个要求也就没有了。
         experiment:
           actions:
             - run: kubectl delete pod hello
@@ -181,7 +181,7 @@ tasks:
             - objects: { kind: pods, count: 1 }
     wanted:
       en: No pod named `hello`. Your own can stay.
-      zh-CN: Pod `hello` 已删除。你自己的那个可以留着。
+      zh-CN: Pod `hello` 已删除。你自己的 Pod 可以保留。
     clues:
       objects: { kind: pods, name: hello, count: 0 }
     goal:
@@ -199,5 +199,5 @@ debrief:
   zh-CN: 你用文件描述 Pod，再把文件交给 API 服务器。调度器挑选节点，那个节点上的 kubelet 启动 Pod。
 ability:
   en: Start a pod of your own, look inside a pod, and delete it.
-  zh-CN: 启动自己的 Pod，查看 Pod 的内部，再把它删除。
+  zh-CN: 启动自己的 Pod，查看其内部，再将其删除。
 docs: /docs/concepts/overview/

@@ -69,7 +69,7 @@ tasks:
       - visit: http://shop/
     learned:
       en: Only pods can look up a Service’s name. The cluster IP would not work either, because only the nodes know where it leads.
-      zh-CN: 只有 Pod 能解析 Service 的名字。改用集群 IP 也不行，因为只有节点知道它指向哪里。
+      zh-CN: 只有 Pod 能解析 Service 的名字。改用集群 IP 也不行，因为只有节点知道这个 IP 指向哪里。
 
   - ask:
       en: 'In `shop.yaml`, set the type to `NodePort`, add `nodePort: 30080` under `port: 80`, and apply it. Then open that port on a node, such as node-1: `open http://172.18.0.2:30080`'
@@ -114,7 +114,7 @@ tasks:
       - when: { objects: { kind: service, name: shop, where: { 'spec.ports[0].nodePort': { not: 30080 } } } }
         text:
           en: 'The Service does not have node port 30080 yet. It needs `type: NodePort`, and a line `nodePort: 30080` aligned with the p of `port`, without a dash.'
-          zh-CN: 'Service 还没有使用节点端口 30080。它需要 `type: NodePort`，还需要一行 `nodePort: 30080`：与 `port` 的 p 对齐，前面不加短横线。'
+          zh-CN: 'Service 还没有使用节点端口 30080。请写上 `type: NodePort`，再加一行 `nodePort: 30080`：与 `port` 的 p 对齐，前面不加短横线。'
       - text:
           en: 'Click the address in the task, or type `$ curl http://172.18.0.2:30080`'
           zh-CN: '点击任务里的地址，或者输入 `$ curl http://172.18.0.2:30080`'
@@ -142,11 +142,11 @@ tasks:
       - [*open, { visit: 'http://172.18.0.2:30080/' }]
     learned:
       en: The shop answers on this port of any node. But customers would need to know a node’s IP address and an unusual port, and if that node fails they cannot reach the shop.
-      zh-CN: 通过任何一个节点的这个端口都能访问网店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，就访问不到了。
+      zh-CN: 通过任何一个节点的这个端口都能访问网店。可是顾客得记住某个节点的地址和一个不常见的端口，而且那个节点一坏，网店就访问不到了。
 
   - ask:
       en: 'Put a load balancer in front of the nodes: set the type to `LoadBalancer` and apply it. Find its EXTERNAL-IP with `$ kubectl get service shop`, and click that address to open it.'
-      zh-CN: '在节点前面放一个负载均衡器：把类型改为 `LoadBalancer` 并应用。用 `$ kubectl get service shop` 查出 EXTERNAL-IP，再点击这个地址打开它。'
+      zh-CN: '在节点前面放一个负载均衡器：把类型改为 `LoadBalancer` 并应用。用 `$ kubectl get service shop` 查出 EXTERNAL-IP，再点击这个地址打开网店。'
     hints:
       - when: { objects: { kind: service, name: shop, where: { spec.type: { not: LoadBalancer } } } }
         text:
@@ -154,7 +154,7 @@ tasks:
           zh-CN: '在 `shop.yaml` 里写上 `type: LoadBalancer`，然后应用。'
       - text:
           en: The address is in the view, and in `$ kubectl get service shop`.
-          zh-CN: 视图中有这个地址，`$ kubectl get service shop` 也会显示它。
+          zh-CN: 视图中有这个地址，`$ kubectl get service shop` 的输出里也有。
       - text:
           en: 'The load balancer listens on the Service’s port, 80: `$ curl http://203.0.113.2`'
           zh-CN: 负载均衡器监听的是 Service 的 80 端口：`$ curl http://203.0.113.2`
@@ -169,7 +169,7 @@ tasks:
           objects: { kind: service, name: shop, where: { spec.type: LoadBalancer } }
       - text:
           en: Get the page from its EXTERNAL-IP
-          zh-CN: 通过它的 EXTERNAL-IP 访问页面
+          zh-CN: 通过 EXTERNAL-IP 访问页面
         entries: [1]
     goal:
       any:

@@ -5,7 +5,7 @@ title:
   zh-CN: 把清单改写成 Chart
 about:
   en: Replace the parts of your manifest that vary with values, and install it twice.
-  zh-CN: 把清单里会变的部分换成值，再把它安装两次。
+  zh-CN: 把清单里会变的部分换成值，然后安装两次。
 cluster:
   nodes: 2
 view: { name: apps, section: release }
@@ -60,7 +60,7 @@ tasks:
       run: helm install test ./shop
     learned:
       en: A plain manifest is already a template. It has nothing to fill in, so Helm sent it as it is.
-      zh-CN: 普通的清单本身就是模板。里面没有要填的地方，Helm 就原样发了出去。
+      zh-CN: 普通的清单本身就是模板。其中没有需要填值的地方，所以 Helm 将其原样发给了集群。
 
   - ask:
       en: 'In `shop/templates/deployment.yaml`, write `replicas: {{ .Values.replicaCount }}`. Add `replicaCount: 2` to `shop/values.yaml`. Run `$ helm upgrade test ./shop`, and test with `$ helm template ./shop --set replicaCount=5`'
@@ -86,7 +86,7 @@ tasks:
           zh-CN: 'Release 的值里没有 `replicaCount: 2`。把它写进 `shop/values.yaml`，再升级一次。'
       - text:
           en: The name must be the same in both files, with its capital letter. The editor underlines one that does not match.
-          zh-CN: 两个文件里的名字必须一致，大小写也一样。对不上的地方，编辑器会加下划线。
+          zh-CN: 两个文件里的名字必须一致，大小写也一样。编辑器会用下划线标出不一致之处。
     wanted:
       en: 'Two ready pods, `replicaCount` among the values of `test`, and a test that prints `replicas: 5`.'
       zh-CN: '两个就绪的 Pod，`test` 的值里有 `replicaCount`，而且检验时输出 `replicas: 5`。'
@@ -152,20 +152,20 @@ tasks:
               zh-CN: 新建名为 `live-shop` 的 Deployment
             because:
               en: Helm renames nothing. A name has the release in it only if the template puts it there.
-              zh-CN: Helm 不会改名。除非模板里写明，否则名字里不会带上 Release。
+              zh-CN: Helm 不会改名。除非模板里写明，否则名字里不会带上 Release 名称。
           - text:
               en: It refuses to install
               zh-CN: 拒绝安装
             right: true
             because:
               en: An object belongs to one release, which an annotation names.
-              zh-CN: 一个对象只属于一个 Release，这记录在它的注解里。
+              zh-CN: 一个对象只属于一个 Release，归属关系记录在对象的注解里。
           - text:
               en: It shares the Deployment
               zh-CN: 两者共用这个 Deployment
             because:
               en: Uninstalling one release would then break the other.
-              zh-CN: 那样的话，删除一个 Release 就会弄坏另一个。
+              zh-CN: 那样的话，删除一个 Release 就会破坏另一个。
         experiment:
           actions: &again
             run: helm install live ./shop
@@ -199,7 +199,7 @@ tasks:
       - when: { objects: { kind: deployment, name: live, where: { spec.template.metadata.labels.app: { not: live } } } }
         text:
           en: The Deployment has the release’s name, but its selector and its pods’ label do not. Change those too. A selector cannot be upgraded, so run `$ helm uninstall live`, and install again.
-          zh-CN: Deployment 已经用上了 Release 的名字，但选择算符和 Pod 的标签还没有，这两处也要改。选择算符不能通过升级修改，所以先运行 `$ helm uninstall live`，再重新安装。
+          zh-CN: Deployment 已经用上了 Release 的名字，但选择算符和 Pod 的标签还没用上，这两处也要改。选择算符不能通过升级修改，所以先运行 `$ helm uninstall live`，再重新安装。
       - when: { objects: { kind: deployment, name: live, where: { spec.replicas: { not: 3 } } } }
         text:
           en: '`live` does not ask for three replicas. The template needs `replicas: {{ .Values.replicaCount }}`, and the command `--set replicaCount=3`. Correct that with `$ helm upgrade live ./shop --set replicaCount=3`'
@@ -239,7 +239,7 @@ tasks:
                       image: nginx:1.28
     learned:
       en: One chart now runs twice, with different values. `test` keeps its old Deployment until you upgrade it. For a fuller chart to start from, try `$ helm create web`.
-      zh-CN: 同一个 Chart 现在以不同的值运行着两份。`test` 在升级之前仍保留原来的 Deployment。想从更完整的 Chart 起步，可以试试 `$ helm create web`。
+      zh-CN: 现在同一个 Chart 有两个 Release 在运行，各用不同的值。`test` 在升级之前仍保留原来的 Deployment。想从更完整的 Chart 起步，可以试试 `$ helm create web`。
 
 debrief:
   en: A chart is your manifests, with a value wherever installations differ. The release’s name in each object’s name and labels lets one chart run many times.

@@ -22,7 +22,7 @@ setup:
 tasks:
   - ask:
       en: 'A **chart** is a package of templates for manifests, and a **release** is one installation of it. Install the chart `nginx` from the repository `bitnami` as the release `shop`: `$ helm install shop bitnami/nginx`'
-      zh-CN: '**Chart** 是一组清单模板，把它安装一次就得到一个 **Release**。从仓库 `bitnami` 安装 Chart `nginx`，Release 取名为 `shop`：`$ helm install shop bitnami/nginx`'
+      zh-CN: '**Chart** 是一组清单模板，每安装一次就得到一个 **Release**。从仓库 `bitnami` 安装 Chart `nginx`，Release 取名为 `shop`：`$ helm install shop bitnami/nginx`'
     hints:
       - text:
           en: The release’s name comes first, and then the chart. The repository was added for you with `$ helm repo add`, and holds Wheelhouse’s own small charts.
@@ -56,7 +56,7 @@ tasks:
           - not: { output: { of: helm get values shop, contains: 'replicaCount:' } }
         text:
           en: Helm accepts any name after `--set`, but yours is not the value that becomes `replicas`. List the names with `$ helm show values bitnami/nginx`
-          zh-CN: '`--set` 后面写什么名字 Helm 都接受，但你写的并不是 `replicas` 对应的那个值。用 `$ helm show values bitnami/nginx` 列出所有的名字。'
+          zh-CN: 'Helm 不检查 `--set` 后面的名字，但你写的并不是 `replicas` 对应的那个值。用 `$ helm show values bitnami/nginx` 列出所有的名字。'
       - text:
           en: Select the line with `replicas` in the right column, or list the values with `$ helm show values bitnami/nginx`
           zh-CN: 在右边一栏选中 `replicas` 所在的行，或者用 `$ helm show values bitnami/nginx` 列出所有的值。
@@ -84,14 +84,14 @@ tasks:
     predict:
       - ask:
           en: The release has three pods, and the chart’s default is one. You will upgrade it with only `--set image.tag=1.27`. How many pods does it have then?
-          zh-CN: Release 现在有三个 Pod，Chart 的默认值是一个。接下来你要只带 `--set image.tag=1.27` 升级它。之后会有几个 Pod？
+          zh-CN: Release 现在有三个 Pod，Chart 默认只有一个。接下来你要执行升级，只指定 `--set image.tag=1.27`。之后会有几个 Pod？
         options:
           - text:
               en: Three, as in the last revision
               zh-CN: 三个，和上一个修订版本一样
             because:
               en: An upgrade that is given any value forgets the earlier ones, unless you add `--reuse-values`.
-              zh-CN: 升级时只要给了值，之前的值就不再保留，除非加上 `--reuse-values`。
+              zh-CN: 升级时只要指定了值，之前的值就不再保留，除非加上 `--reuse-values`。
           - text:
               en: One, as in the chart
               zh-CN: 一个，和 Chart 里一样
@@ -140,7 +140,7 @@ tasks:
               zh-CN: 最后一个修订版本被删除
             because:
               en: Helm keeps it, so that you can also roll forward to it.
-              zh-CN: Helm 会留着它，以后还可以再回到它。
+              zh-CN: Helm 会保留该版本，以后仍可回滚到这一版。
           - text:
               en: It gets one more revision
               zh-CN: 多出一个修订版本
@@ -165,13 +165,13 @@ tasks:
           - objects: { kind: deployment, name: shop-nginx, where: { spec.replicas: { not: 3 } } }
         text:
           en: That revision did not have three pods. In the history, find the one that set `replicaCount` to 3.
-          zh-CN: 那个修订版本的 Pod 不是三个。请在历史里找到把 `replicaCount` 设为 3 的那一个。
+          zh-CN: 那个修订版本的 Pod 不是三个。请在历史里找到把 `replicaCount` 设为 3 的修订版本。
       - text:
           en: '`$ helm history shop` lists the revisions. Without a number, `$ helm rollback shop` takes the one before the last.'
-          zh-CN: '`$ helm history shop` 会列出各个修订版本。不写编号时，`$ helm rollback shop` 回到上一个。'
+          zh-CN: '`$ helm history shop` 会列出各个修订版本。不写编号时，`$ helm rollback shop` 会回滚到上一个修订版本。'
     wanted:
       en: Three ready pods again, after a rollback.
-      zh-CN: 回滚之后，重新有三个就绪的 Pod。
+      zh-CN: 回滚之后，就绪的 Pod 恢复为三个。
     goal:
       - objects: { kind: deployment, name: shop-nginx, where: *three }
       - output: { of: helm history shop --max 1, contains: Rollback to }
@@ -184,7 +184,7 @@ tasks:
 
   - ask:
       en: 'A file does not forget. Add the tag `"1.27"` to `shop-values.yaml`, as `tag` below `image`. Then type `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`'
-      zh-CN: 写在文件里就不会漏掉。在 `shop-values.yaml` 里加上 `image`，在它下面把 `tag` 设为 `"1.27"`。然后输入 `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`
+      zh-CN: 把值写进文件就不会遗漏。在 `shop-values.yaml` 里加上 `image`，在它下面把 `tag` 设为 `"1.27"`。然后输入 `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`
     hints:
       - when:
           any:
@@ -201,7 +201,7 @@ tasks:
           zh-CN: 这一次的值要来自文件。把镜像标签写进文件，升级时用 `-f shop-values.yaml` 代替 `--set`。
       - text:
           en: 'A dot in `--set` is a level in a file. Add the line `image: {tag: "1.27"}`.'
-          zh-CN: '`--set` 里的一个点，在文件里就是一层。加一行 `image: {tag: "1.27"}`。'
+          zh-CN: '`--set` 里的每个点号对应文件里的一层嵌套。加一行 `image: {tag: "1.27"}`。'
     wanted:
       en: Three ready pods that all run `nginx:1.27`, after an upgrade with the file.
       zh-CN: 用文件升级之后，三个就绪的 Pod 都运行 `nginx:1.27`。
@@ -223,7 +223,7 @@ tasks:
       - actions: { run: helm upgrade shop bitnami/nginx -f shop-values.yaml }
     learned:
       en: The release now has both values. Keep them in a file under version control, and give that file to every upgrade.
-      zh-CN: 现在 Release 同时有了这两个值。把它们写在文件里并纳入版本控制，每次升级都带上这个文件。
+      zh-CN: 现在 Release 同时有了这两个值。请把值写在文件里并纳入版本控制，每次升级都带上这个文件。
 
 debrief:
   en: Helm fills in a chart’s templates with its defaults and your values, and sends plain objects. Each install, upgrade and rollback is a revision that you can return to.

@@ -5,7 +5,7 @@ title:
   zh-CN: 高可用
 about:
   en: Three control-plane machines, their leaders, and what happens when one or two fail.
-  zh-CN: 三台控制平面机器、它们的领导者，以及坏掉一台或两台时会发生什么。
+  zh-CN: 了解三台控制平面机器、领导者选举，以及坏掉一台或两台时会发生什么。
 cluster:
   controlPlanes: 3
 view: flow
@@ -18,7 +18,7 @@ setup:
 tasks:
   - ask:
       en: Each machine runs a scheduler, but only the one with the star works. Select the scheduler on **cp-1** and click **Cut off from the API server**. Watch its Lease.
-      zh-CN: 每台机器上都有调度器，但只有带星号的那个在工作。选中 **cp-1** 上的调度器，点击**切断与 API 服务器的连接**，留意它的 Lease。
+      zh-CN: 每台机器上都有调度器，但只有带星号的那个在工作。选中 **cp-1** 上的调度器，点击**切断与 API 服务器的连接**，留意调度器的 Lease。
     predict:
       - ask:
           en: Three machines each run a scheduler, and only the leader on cp-1 works. You are about to cut it off from the API server, although it is healthy. What happens?
@@ -84,7 +84,7 @@ tasks:
 
   - ask:
       en: The Lease is an ordinary object, called `kube-scheduler`, in the namespace `kube-system`. Read it. For how many seconds does it last without a renewal?
-      zh-CN: 这个 Lease 是个普通的对象，名叫 `kube-scheduler`，位于 `kube-system` 命名空间。查看一下：如果不续约，它能维持多少秒？
+      zh-CN: 这个 Lease 是个普通的对象，名叫 `kube-scheduler`，位于 `kube-system` 命名空间。查看一下：如果不续约，Lease 的有效期是多少秒？
     view: flow
     hints:
       - when: { answer: { is: [15s, 15 s, 15 seconds, 15秒, 15 秒] } }
@@ -93,7 +93,7 @@ tasks:
           zh-CN: 只填数字，不用带单位。
       - text:
           en: Print it as YAML, and look for a duration under `spec`.
-          zh-CN: 把它以 YAML 格式打印出来，在 `spec` 下找表示时长的字段。
+          zh-CN: 以 YAML 格式输出这个 Lease，在 `spec` 下找表示时长的字段。
       - text:
           en: Type `$ kubectl get lease kube-scheduler -n kube-system -o yaml`, and read `leaseDurationSeconds`.
           zh-CN: 输入 `$ kubectl get lease kube-scheduler -n kube-system -o yaml`，查看 `leaseDurationSeconds`。
@@ -108,7 +108,7 @@ tasks:
 
   - ask:
       en: 'Now lose a whole machine: click the power switch of **cp-1**. Then test the cluster by scaling `web` to four.'
-      zh-CN: 现在让一整台机器出故障：点击 **cp-1** 的电源开关。然后把 `web` 扩容到四个，检验集群是否正常。
+      zh-CN: 现在让一整台机器出故障：点击 **cp-1** 的电源开关。然后把 `web` 扩容到四个副本，检验集群是否正常。
     hints:
       - when:
           - any: [{ fault: { type: componentStop, component: control-plane/cp-2 } }, { fault: { type: componentStop, component: control-plane/cp-3 } }]
@@ -143,18 +143,18 @@ tasks:
       - run: kubectl scale deployment web --replicas=4
     learned:
       en: The load balancer moves cp-1’s clients to the other API servers, and standbys take over its Leases. Two etcd members of three are a quorum, so writes are still stored.
-      zh-CN: 负载均衡器会把 cp-1 的客户端转到其他 API 服务器，它持有的 Lease 由备用实例接手。三个 etcd 成员还剩两个，够法定人数，所以写入照常进行。
+      zh-CN: 负载均衡器会把 cp-1 的客户端转到其他 API 服务器，cp-1 持有的 Lease 由备用实例接手。三个 etcd 成员还剩两个，仍达到法定人数，所以写入照常进行。
 
   - ask:
       en: Power off **cp-2** as well. Then try to scale `web` to five.
-      zh-CN: 给 **cp-2** 也断电，再试着把 `web` 扩容到五个。
+      zh-CN: 把 **cp-2** 也断电，再试着把 `web` 扩容到五个副本。
     hints:
       - when:
           - ran: { command: scale, exitCode: 1 }
           - not: &refused { ran: { command: 'scale.*(\bweb .*replicas[= ]5\b|replicas[= ]5 .*\bweb\b)', exitCode: 1 } }
         text:
           en: 'The command is meant to fail, but it must name `web` and five replicas: `$ kubectl scale deployment web --replicas=5`'
-          zh-CN: 这条命令本来就会失败，但要写对 `web` 和五个副本：`$ kubectl scale deployment web --replicas=5`
+          zh-CN: 命令失败是正常的，但名字须是 `web`，副本数须是五：`$ kubectl scale deployment web --replicas=5`
       - text:
           en: Each machine has its own power switch. Use it before you type the command.
           zh-CN: 每台机器都有自己的电源开关。先断电，再输入命令。
@@ -163,7 +163,7 @@ tasks:
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=5`
     wanted:
       en: cp-1 and cp-2 both off, and after that a `kubectl scale` of `web` to five.
-      zh-CN: cp-1 和 cp-2 都已断电，之后再用 `kubectl scale` 把 `web` 扩到五个。
+      zh-CN: cp-1 和 cp-2 都已断电，之后再用 `kubectl scale` 把 `web` 扩到五个副本。
     steps:
       - text:
           en: Power off cp-2
@@ -182,7 +182,7 @@ tasks:
       - run: kubectl scale deployment web --replicas=5
     learned:
       en: One etcd member is no quorum, even if everything on its machine runs. It cannot tell whether the other two are dead or carrying on without it.
-      zh-CN: 一个 etcd 成员达不到法定人数，即使它那台机器上的组件都在运行。它无从判断另外两个是停了，还是撇下它继续在工作。
+      zh-CN: 即使这台机器上的组件都在运行，仅剩的一个 etcd 成员也达不到法定人数。它无从判断另外两个成员是停了，还是仍在撇开它继续工作。
 
   - ask:
       en: Visitors have been using `web` all along. The card **Visitors** shows how they are doing now, while the chart also counts the past. How many of their requests are failing now? Enter the number.
@@ -203,7 +203,7 @@ tasks:
 
   - ask:
       en: Power one machine on again, and scale `web` to five once more.
-      zh-CN: 给其中一台机器重新通电，再试一次把 `web` 扩容到五个。
+      zh-CN: 给其中一台机器重新通电，再次尝试把 `web` 扩容到五个副本。
     view: flow
     hints:
       - text:
@@ -237,7 +237,7 @@ tasks:
 
 debrief:
   en: All API servers work at once behind a load balancer, while controller managers and schedulers each elect one leader through a Lease. etcd needs a majority, so three machines survive the loss of one.
-  zh-CN: 多个 API 服务器在负载均衡器后面同时工作，控制器管理器和调度器则各自通过 Lease 选出一个领导者。etcd 需要过半的成员，所以三台机器可以坏掉一台。
+  zh-CN: 多个 API 服务器在负载均衡器后面同时工作，控制器管理器和调度器则各自通过 Lease 选出一个领导者。etcd 需要过半成员可用，所以三台机器中允许有一台故障。
 ability:
   en: Say what still works when control-plane machines fail.
   zh-CN: 说出控制平面的机器故障后，哪些功能仍然可用。

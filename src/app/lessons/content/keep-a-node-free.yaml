@@ -70,11 +70,11 @@ tasks:
       - actions: { run: 'kubectl taint nodes node-1 only=date:NoSchedule' }
     learned:
       en: NoSchedule keeps new pods out. A pod that was there already, like `archive`, can stay; the effect NoExecute would evict it. `kubectl describe node node-1` lists the taint.
-      zh-CN: NoSchedule 只挡新的 Pod。像 `archive` 这样原本就在的可以留下；换成 NoExecute 才会驱逐。`kubectl describe node node-1` 会列出这个污点。
+      zh-CN: NoSchedule 只挡新的 Pod。像 `archive` 这样已在节点上的 Pod 可以留下；换成 NoExecute 才会驱逐。`kubectl describe node node-1` 会列出这个污点。
 
   - ask:
       en: Test the taint. Create a Deployment `web` with three replicas of `nginx:1.27`, and follow the decisions.
-      zh-CN: 检验一下这个污点。创建名为 `web` 的 Deployment，运行三个 `nginx:1.27` 副本，并观察决策。
+      zh-CN: 检验一下这个污点。创建名为 `web` 的 Deployment，运行三个 `nginx:1.27` 副本，并观察调度决策。
     view: scheduling
     wanted:
       en: A Deployment `web` with three ready pods of `nginx:1.27`, while node-1 keeps its taint.
@@ -90,7 +90,7 @@ tasks:
       - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.27' } } } }
         text:
           en: Its image is not `nginx:1.27`. Run `$ kubectl delete deployment web`, and create it again.
-          zh-CN: 它的镜像不是 `nginx:1.27`。先运行 `$ kubectl delete deployment web`，再重新创建。
+          zh-CN: Deployment 的镜像不是 `nginx:1.27`。先运行 `$ kubectl delete deployment web`，再重新创建。
       - text:
           en: One command is enough. `$ kubectl create deployment --help` lists its flags.
           zh-CN: 一条命令就够了。`$ kubectl create deployment --help` 会列出它的参数。
@@ -105,7 +105,7 @@ tasks:
           - run: kubectl create deployment web --image=nginx:1.27 --replicas=3
     learned:
       en: In each decision TaintToleration rejected node-1, even though it has room.
-      zh-CN: 每次决策中 TaintToleration 都排除了 node-1，尽管它还放得下。
+      zh-CN: 尽管 node-1 还有空闲资源，TaintToleration 在每次决策中都排除了它。
 
   - ask:
       en: Let the database tolerate the taint. In `database.yaml`, add an entry to `tolerations` with the taint’s `key`, `value` and `effect`, and apply it. The taint is `only=data:NoSchedule`.
@@ -143,13 +143,13 @@ tasks:
             at: nodes//node-2
             because:
               en: It passes the filters, but the default scores favour the node with the most room.
-              zh-CN: 它能通过过滤，但默认打分偏向剩余资源最多的节点。
+              zh-CN: 该节点能通过过滤，但默认打分偏向剩余资源最多的节点。
           - text: node-3
             at: nodes//node-3
             right: true
             because:
               en: All three nodes pass the filters, and the emptiest has the best score.
-              zh-CN: 三个节点都通过了过滤，最空的那个得分最高。
+              zh-CN: 三个节点都通过了过滤，最空闲的节点得分最高。
         experiment:
           actions: *tolerate
           goal:
@@ -163,7 +163,7 @@ tasks:
 
   - ask:
       en: Make the database require a node with the label `disk=fast`. Add a `nodeSelector`, the short form of required node affinity, next to `tolerations`, and apply it.
-      zh-CN: 让数据库要求节点带有 `disk=fast` 标签。在 `tolerations` 旁边加上 `nodeSelector`（硬性节点亲和性的简写），再应用。
+      zh-CN: 让数据库只在带 `disk=fast` 标签的节点上运行。在 `tolerations` 旁边加上 `nodeSelector`（硬性节点亲和性的简写），再应用。
     view: scheduling
     wanted:
       en: 'A database pod whose `nodeSelector` is `disk: fast`.'
@@ -182,7 +182,7 @@ tasks:
       replace: [{ from: 'containers:', to: "nodeSelector: {disk: fast}\n      containers:" }]
     learned:
       en: Until some node has the label `disk=fast`, all of them are rejected. A taint that the pod tolerates is not among the reasons.
-      zh-CN: 只要还没有节点带 `disk=fast` 标签，所有节点就都会被排除。Pod 已经容忍的污点不会出现在原因里。
+      zh-CN: 只要还没有节点带 `disk=fast` 标签，所有节点就都会被排除。Pod 已经容忍的污点不会列为排除原因。
 
   - ask:
       en: Make it possible for the database to start on node-1.
@@ -212,7 +212,7 @@ tasks:
 
 debrief:
   en: A taint keeps pods out, and a toleration only lets one in. To dedicate a node, also label it and make its pods select that label.
-  zh-CN: 污点把 Pod 挡在外面，容忍度只是放行。要让节点专用，还得给它打上标签，并让指定的 Pod 选择这个标签。
+  zh-CN: 污点把 Pod 挡在外面，容忍度只是放行。要让节点专用，还得给节点打上标签，并让指定的 Pod 选择这个标签。
 ability:
   en: Reserve a node with a taint, a toleration and a label.
   zh-CN: 用污点、容忍度和标签预留一个节点。

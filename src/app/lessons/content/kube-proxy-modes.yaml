@@ -70,7 +70,7 @@ setup:
 tasks:
   - ask:
       en: Four pods stand behind the Service. Press **Send visitors** on its card, and watch the share of requests that each pod gets.
-      zh-CN: Service 后面有四个 Pod。点击它卡片上的**发送访客流量**，观察每个 Pod 分到的请求比例。
+      zh-CN: Service 后面有四个 Pod。点击 Service 卡片上的**发送访客流量**，观察每个 Pod 分到的请求比例。
     wanted:
       en: Visitors on the Service `shop`.
       zh-CN: 有访客在访问 Service `shop`。
@@ -80,7 +80,7 @@ tasks:
       visitors: { service: shop, rate: 10 }
     learned:
       en: kube-proxy runs on every node and makes Services work. In its default mode, iptables, each connection goes to a random pod, so the shares are only roughly equal.
-      zh-CN: kube-proxy 在每个节点上运行，负责让 Service 生效。在默认的 iptables 模式下，每个连接随机发往一个 Pod，所以各自的比例只是大致相等。
+      zh-CN: kube-proxy 在每个节点上运行，负责让 Service 生效。在默认的 iptables 模式下，每个连接随机发往一个 Pod，所以各 Pod 分到的比例只是大致相等。
 
   - ask:
       en: 'In `kube-proxy.yaml`, set the mode to `ipvs` and apply it. kube-proxy reads its mode only at start, so restart it on all nodes: `$ kubectl -n kube-system rollout restart daemonset/kube-proxy`'
@@ -119,7 +119,7 @@ tasks:
         run: kubectl -n kube-system rollout restart daemonset/kube-proxy
     learned:
       en: 'IPVS takes the pods in turn, so each gets a quarter: `ssh node-1 sudo ipvsadm -Ln`. In the Apps view, **Compare two futures** plays both modes side by side. This mode is deprecated since 1.35, in favour of nftables.'
-      zh-CN: IPVS 轮流选择 Pod，所以各分到四分之一：`ssh node-1 sudo ipvsadm -Ln`。对象视图中的**对比实验**可以并排播放两种模式。IPVS 模式从 1.35 起已弃用，由 nftables 接替。
+      zh-CN: IPVS 轮流选择 Pod，所以每个 Pod 各分到四分之一：`ssh node-1 sudo ipvsadm -Ln`。对象视图中的**对比实验**可以并排播放两种模式。IPVS 模式从 1.35 起已弃用，由 nftables 接替。
 
   - ask:
       en: Now switch to `nftables` in the same way, and watch the shares again.
@@ -158,7 +158,7 @@ tasks:
       - *restart
     learned:
       en: nftables picks at random, like iptables. It finds a Service in a map instead of trying rule after rule, which matters with thousands of Services.
-      zh-CN: nftables 和 iptables 一样随机选择。不同的是它通过映射表查找 Service，而不是逐条尝试规则，Service 成千上万时差别很大。
+      zh-CN: nftables 和 iptables 一样随机选择。不同的是它通过映射表查找 Service，而不是逐条尝试规则，当 Service 多达成千上万个时，差别就很明显。
 
   - ask:
       en: Stop kube-proxy on node-1 with its power button. Then call `shop` from the pod `client`, which runs on that node.
@@ -186,7 +186,7 @@ tasks:
             right: true
             because:
               en: The rules stay when kube-proxy goes. They only stop following changes of the pods.
-              zh-CN: kube-proxy 停了，规则还在，只是不再随 Pod 的变化而更新。
+              zh-CN: kube-proxy 停止后，规则依然有效，只是不再随 Pod 的变化而更新。
         experiment:
           actions:
             - &stop
@@ -221,7 +221,7 @@ tasks:
     solution: [*stop, *call]
     learned:
       en: kube-proxy only writes rules, and the kernel forwards the packets. Only the userspace mode, removed in 1.26, carried the traffic itself, taking the pods in turn.
-      zh-CN: kube-proxy 只负责写规则，转发数据包的是内核。只有 1.26 中已移除的 userspace 模式才由它自己转发，轮流发给各个 Pod。
+      zh-CN: kube-proxy 只负责写规则，转发数据包的是内核。只有 1.26 中已移除的 userspace 模式才由 kube-proxy 自己把流量轮流转发给各个 Pod。
 
 debrief:
   en: kube-proxy turns Services and their endpoints into rules in each node’s kernel, and carries no traffic itself. iptables and nftables pick a pod at random, and IPVS takes them in turn.

@@ -63,7 +63,7 @@ tasks:
           zh-CN: 这一课请使用终端。“应用”按钮只会原样提交一个文件，而 `-k` 接受的是目录，会先构建再提交。
     wanted:
       en: A running shop pod that reads the generated ConfigMap. `-f` does not generate it.
-      zh-CN: 网店的 Pod 在运行，并读取生成的 ConfigMap。用 `-f` 不会生成它。
+      zh-CN: 网店的 Pod 在运行，并读取生成的 ConfigMap。用 `-f` 不会生成该对象。
     goal:
       objects:
         kind: pods
@@ -87,7 +87,7 @@ tasks:
           zh-CN: '`kustomize` 只负责打印。要创建对象，请输入 `$ kubectl apply -k prod`'
     wanted:
       en: The overlay printed, and three ready pods of `shop` in the namespace `prod`.
-      zh-CN: 输出过覆盖层的构建结果，且命名空间 `prod` 里的 `shop` 有三个就绪的 Pod。
+      zh-CN: 已输出覆盖层的构建结果，且命名空间 `prod` 里的 `shop` 有三个就绪的 Pod。
     steps:
       - text:
           en: Print what `prod` builds
@@ -160,7 +160,7 @@ tasks:
                 newTag: "1.27"
     learned:
       en: Production runs 1.27, and the test environment keeps 1.28. For a field that has no such shortcut, an overlay lists `patches`.
-      zh-CN: 生产环境运行 1.27，测试环境仍是 1.28。没有这类现成写法的字段，可以在覆盖层里用 `patches` 修改。
+      zh-CN: 生产环境运行 1.27，测试环境仍是 1.28。如果字段没有这类现成的写法，可以在覆盖层里用 `patches` 修改。
 
   - ask:
       en: Change the colour to `green` in `base/kustomization.yaml`. Then send the folder `prod` again with `-k`, and watch its pods.
@@ -183,7 +183,7 @@ tasks:
             right: true
             because:
               en: The Deployment changes too, although you did not edit it.
-              zh-CN: 你没有改 Deployment，它却也跟着变了。
+              zh-CN: 虽然你没有修改 Deployment，但它也随之发生了变化。
           - text:
               en: They turn green while they run
               zh-CN: 不用重启，直接变成 green
@@ -221,7 +221,7 @@ tasks:
     solution: *green
     learned:
       en: 'A generated ConfigMap’s name ends in a hash of its data: `kubectl get configmaps -n prod`. Kustomize writes that name into the pod template, so new data starts a rollout.'
-      zh-CN: 生成的 ConfigMap，名字末尾是内容的哈希值：`kubectl get configmaps -n prod`。Kustomize 把这个名字写进 Pod 模板，所以内容一变就会触发滚动更新。
+      zh-CN: 生成的 ConfigMap 以内容的哈希值作为名字的后缀：`kubectl get configmaps -n prod`。Kustomize 把这个名字写进 Pod 模板，所以内容一变就会触发滚动更新。
 
 debrief:
   en: A base holds what all environments share, and an overlay holds what differs in one. A change to the base reaches an environment when you next apply its folder with `-k`.

@@ -115,7 +115,7 @@ tasks:
     predict:
       - ask:
           en: You are about to create a ReplicaSet that wants three pods with `track in (stable,canary)`. Two such pods were made by hand. How many pods will it create?
-          zh-CN: 接下来你要创建一个 ReplicaSet，它要求三个符合 `track in (stable,canary)` 的 Pod。这样的 Pod 已经手工建了两个。它会新建几个？
+          zh-CN: 接下来你要创建一个 ReplicaSet，它要求三个符合 `track in (stable,canary)` 的 Pod。目前已有两个手动创建的 Pod 符合条件。ReplicaSet 会新建几个？
         options:
           - text:
               en: Three of its own
@@ -135,7 +135,7 @@ tasks:
             right: true
             because:
               en: It counts the pods that match, whoever created them.
-              zh-CN: 它只数符合条件的 Pod，不管是谁建的。
+              zh-CN: 它只统计符合条件的 Pod，不管是谁建的。
         experiment:
           actions:
             apply: replicaset.yaml
@@ -186,7 +186,7 @@ tasks:
       run: kubectl label pod canary track=debug --overwrite
     learned:
       en: The ReplicaSet released it and created a replacement. The old pod still runs, so you can examine it in peace.
-      zh-CN: ReplicaSet 不再管理它，另外补建了一个。旧的 Pod 还在运行，你可以慢慢检查它。
+      zh-CN: ReplicaSet 不再管理这个 Pod，并补建了一个。旧 Pod 还在运行，你可以慢慢检查。
 
   - ask:
       en: Now the other way round. Change the label `track` of the pod `trial` to `stable` or `canary`, so that four pods match.
@@ -204,7 +204,7 @@ tasks:
           zh-CN: 输入 `$ kubectl label pod trial track=stable --overwrite`
     wanted:
       en: The pod `trial` relabelled so that it matches, while the ReplicaSet has its three pods.
-      zh-CN: 在 ReplicaSet 已有三个 Pod 时，把 Pod `trial` 的标签改得符合选择算符。
+      zh-CN: 在 ReplicaSet 已有三个 Pod 时，把 Pod `trial` 的标签改为与选择算符匹配。
     goal:
       - objects: { kind: pods, selector: track=trial, count: 0 }
       - objects: { kind: events, where: { reason: SuccessfulDelete } }
@@ -213,7 +213,7 @@ tasks:
       run: kubectl label pod trial track=stable --overwrite
     learned:
       en: The ReplicaSet adopted it, counted four, and deleted one. A careless label can cost a pod.
-      zh-CN: ReplicaSet 接管了它，发现有四个，就删掉了一个。乱加标签，可能导致 Pod 被删。
+      zh-CN: ReplicaSet 接管后发现共有四个 Pod，就删掉了一个。乱加标签，可能导致 Pod 被删。
 
   - ask:
       en: Older texts use a ReplicationController for the same job. It can only test equality, so `controller.yaml` is refused. Make it select just the value `blog`, and apply it.
@@ -221,7 +221,7 @@ tasks:
     hints:
       - text:
           en: Its `selector` has one value for each key, and cannot take a list.
-          zh-CN: 它的 `selector` 里每个键只能有一个值，不能写列表。
+          zh-CN: 这里的 `selector` 中每个键只能有一个值，不能写列表。
       - text:
           en: 'Under `selector`, write `app: blog`.'
           zh-CN: '在 `selector` 下写 `app: blog`。'
@@ -243,7 +243,7 @@ tasks:
 
 debrief:
   en: A selector picks objects by their labels, by equality or from a set. A ReplicaSet counts the pods that match, so changing a label moves a pod in or out.
-  zh-CN: 选择算符按标签挑选对象，可以判断相等，也可以按集合判断。ReplicaSet 数的是符合条件的 Pod，所以改一个标签就能让 Pod 加入或退出。
+  zh-CN: 选择算符按标签挑选对象，可以判断相等，也可以按集合判断。ReplicaSet 统计的是符合条件的 Pod，所以改一个标签就能让 Pod 加入或退出。
 ability:
   en: Select pods by their labels, and tell which ones a controller owns.
   zh-CN: 按标签选出 Pod，并判断哪些归某个控制器管理。

@@ -30,11 +30,11 @@ tasks:
       run: ssh node-1 'busyloop &'
     learned:
       en: Its two threads keep two CPUs busy, which top shows as 200 %. Nothing holds it back yet.
-      zh-CN: 它的两个线程占满了两个 CPU，top 显示为 200%。目前没有任何东西限制它。
+      zh-CN: 程序的两个线程占满了两个 CPU，top 显示为 200%。目前它不受任何限制。
 
   - ask:
       en: 'A cgroup is a directory. Make one, `$ mkdir /sys/fs/cgroup/cpudemo`, and move the process into it: `$ pidof busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs`'
-      zh-CN: cgroup 就是一个目录。先创建它：`$ mkdir /sys/fs/cgroup/cpudemo`，再把进程移进去：`$ pidof busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs`
+      zh-CN: cgroup 就是一个目录。先创建目录：`$ mkdir /sys/fs/cgroup/cpudemo`，再把进程移进去：`$ pidof busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs`
     hints:
       - when: { output: { of: ssh node-1 pgrep busyloop, matches: '\d\s+\d' } }
         text:
@@ -64,11 +64,11 @@ tasks:
       run: ssh node-1 'mkdir -p /sys/fs/cgroup/cpudemo; pgrep -n busyloop > /sys/fs/cgroup/cpudemo/cgroup.procs'
     learned:
       en: The kernel filled the directory with control files. A new cgroup has no limit, so moving a process into it does not slow it down.
-      zh-CN: 内核在这个目录里生成了各种控制文件。新建的 cgroup 没有任何限制，所以光把进程移进去，它并不会变慢。
+      zh-CN: 内核在这个目录里生成了各种控制文件。新建的 cgroup 没有任何限制，所以进程仅仅移进去并不会变慢。
 
   - ask:
       en: 'Allow it 10,000 µs of CPU time in every 100,000 µs: `$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`. Then look at `$ top` again.'
-      zh-CN: 每 100,000 微秒只允许它使用 10,000 微秒 CPU：`$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`。然后再看看 `$ top`。
+      zh-CN: 每 100,000 微秒只允许该进程使用 10,000 微秒 CPU：`$ echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max`。然后再看看 `$ top`。
     wanted:
       en: One `busyloop` in `cpudemo`, with a quota of 10000 in 100000.
       zh-CN: '`cpudemo` 里有一个 `busyloop`，每 100000 微秒的配额是 10000 微秒。'
@@ -79,20 +79,20 @@ tasks:
     hints:
       - text:
           en: 'Count the zeros: four in the quota, and five in the period.'
-          zh-CN: 数一数零的个数：配额是四个，周期是五个。
+          zh-CN: 数一数零的个数：配额有四个零，周期有五个零。
     solution: &quota
       run: ssh node-1 'echo "10000 100000" > /sys/fs/cgroup/cpudemo/cpu.max'
     predict:
       - ask:
           en: busyloop has two threads, and the node’s other CPUs are idle. You will allow its cgroup 10,000 µs of CPU time in every 100,000 µs. What will top show for it?
-          zh-CN: busyloop 有两个线程，节点的其他 CPU 都闲着。接下来你要规定它的 cgroup 每 100,000 微秒只能用 10,000 微秒 CPU。top 会显示它用了多少？
+          zh-CN: busyloop 有两个线程，节点的其他 CPU 都闲着。接下来你要规定它的 cgroup 每 100,000 微秒只能用 10,000 微秒 CPU。top 显示的 CPU 用量会是多少？
         options:
           - text:
               en: 20 %, a tenth for each thread
               zh-CN: 20%，每个线程各一成
             because:
               en: The quota is for the whole cgroup. More threads only use it up sooner.
-              zh-CN: 配额属于整个 cgroup。线程越多，只是用完得越快。
+              zh-CN: 配额属于整个 cgroup。线程再多，也只会更快地用完配额。
           - text:
               en: 200 %, while the node is idle
               zh-CN: 200%，因为节点还很空闲
@@ -109,7 +109,7 @@ tasks:
         experiment: { actions: *quota, goal: *tenth }
     learned:
       en: It is throttled, and cpu.stat counts the periods in which it had to wait. In cgroup version 1, the two numbers of cpu.max were in cpu.cfs_quota_us and cpu.cfs_period_us.
-      zh-CN: 它被限流了，cpu.stat 记录了它被迫等待的周期数。在 cgroup v1 中，cpu.max 的两个数分别写在 cpu.cfs_quota_us 和 cpu.cfs_period_us 里。
+      zh-CN: 进程被限流了，cpu.stat 记录了它被迫等待的周期数。在 cgroup v1 中，cpu.max 的两个数分别写在 cpu.cfs_quota_us 和 cpu.cfs_period_us 里。
 
   - ask:
       en: 'Do what the container runtime does for `limits.cpu: 500m`: change the quota so that busyloop gets that much.'
@@ -132,7 +132,7 @@ tasks:
       run: ssh node-1 'echo "50000 100000" > /sys/fs/cgroup/cpudemo/cpu.max'
     learned:
       en: It gets 50 % now, without a restart. The runtime writes the same line to the cpu.max of a container with that limit.
-      zh-CN: 它现在得到 50%，而且不用重启。对于设置了这个限制的容器，容器运行时写入 cpu.max 的也是这一行。
+      zh-CN: 进程无需重启，CPU 用量就变成了 50%。对于设置了这个限制的容器，容器运行时写入 cpu.max 的也是这一行。
 
 debrief:
   en: A CPU limit is a quota per period in the cgroup’s `cpu.max`. A process that has used it up waits, even on an idle node, and is not killed.

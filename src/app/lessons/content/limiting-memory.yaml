@@ -72,10 +72,10 @@ tasks:
 
   - ask:
       en: Start a program that keeps allocating, `$ malloc &`, and move it into `memorydemo`. Watch it until it reaches the limit.
-      zh-CN: 启动一个不断申请内存的程序：`$ malloc &`，把它移进 `memorydemo`。观察它，直到它达到限制值。
+      zh-CN: 启动一个不断申请内存的程序：`$ malloc &`，把它移进 `memorydemo`。持续观察，直到内存用量达到限制值。
     wanted:
       en: '`malloc` in the cgroup `memorydemo`, until it reaches the limit.'
-      zh-CN: '`malloc` 在 cgroup `memorydemo` 里运行，直到达到限制值。'
+      zh-CN: '`malloc` 在 cgroup `memorydemo` 里运行，直到内存达到限制值。'
     steps:
       - text:
           en: Start `malloc`
@@ -93,7 +93,7 @@ tasks:
     hints:
       - text:
           en: Write its PID to the cgroup’s file `cgroup.procs`.
-          zh-CN: 把它的 PID 写入这个 cgroup 的 `cgroup.procs` 文件。
+          zh-CN: 把该进程的 PID 写入这个 cgroup 的 `cgroup.procs` 文件。
       - text:
           en: '`$ pidof malloc > /sys/fs/cgroup/memorydemo/cgroup.procs`'
           zh-CN: '`$ pidof malloc > /sys/fs/cgroup/memorydemo/cgroup.procs`'
@@ -110,7 +110,7 @@ tasks:
             right: true
             because:
               en: Free memory elsewhere on the node does not help, and Kubernetes takes no part.
-              zh-CN: 节点上别处的空闲内存帮不上忙，Kubernetes 也没有参与。
+              zh-CN: 节点的空闲内存再多也没用，这个过程也与 Kubernetes 无关。
           - text:
               en: The kubelet evicts it
               zh-CN: kubelet 驱逐它
@@ -128,7 +128,7 @@ tasks:
           goal: *killed
     learned:
       en: At memory.max the kernel could not free enough, so its OOM killer sent SIGKILL. `dmesg` has the report.
-      zh-CN: 达到 memory.max 后，内核回收不出足够的内存，于是 OOM killer 发出了 SIGKILL。`dmesg` 里有记录。
+      zh-CN: 达到 memory.max 后，内核无法回收足够的内存，于是 OOM killer 发出了 SIGKILL。`dmesg` 里有记录。
 
   - ask:
       en: A pod’s memory limit is the same file. Leave the node with `$ exit`, and apply `leak.yaml`, a pod that leaks memory.
@@ -142,7 +142,7 @@ tasks:
       apply: leak.yaml
     learned:
       en: The pod shows OOMKilled. With a leak, a higher limit would only delay the kill.
-      zh-CN: Pod 显示 OOMKilled。内存泄漏时，提高限制值只能让它晚一点被杀死。
+      zh-CN: Pod 显示 OOMKilled。内存泄漏时，提高限制值只能让容器晚一点被杀死。
 
   - ask:
       en: Find the exit code of the container in `leak`, and enter it.
@@ -165,7 +165,7 @@ tasks:
           zh-CN: 在 `$ kubectl describe pod leak` 的输出里找 Exit Code。
     learned:
       en: '137 is 128 plus signal 9, SIGKILL. The kubelet only reported it: `ssh node-1 dmesg` has the same report from the kernel as for malloc.'
-      zh-CN: 137 就是 128 加上信号 9，即 SIGKILL。kubelet 只是报告了这件事：`ssh node-1 dmesg` 里有内核的记录，和 malloc 的那条一样。
+      zh-CN: 137 就是 128 加上信号 9，即 SIGKILL。kubelet 只是报告了这件事：`ssh node-1 dmesg` 里有内核的记录，和 malloc 的那条记录一样。
 
 debrief:
   en: 'A memory limit is the cgroup’s `memory.max`: Kubernetes sets it, and Linux enforces it. A container that needs more is killed, and shows OOMKilled with exit code 137.'

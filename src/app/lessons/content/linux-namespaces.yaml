@@ -5,7 +5,7 @@ title:
   zh-CN: Linux 命名空间
 about:
   en: A container is an ordinary process with its own view of the machine. Enter that view, then make one yourself.
-  zh-CN: 容器只是一个普通进程，但它看到的系统和别的进程不一样。先进入它的视角，再亲手创建一个。
+  zh-CN: 容器只是一个普通进程，但它看到的系统和别的进程不一样。先从容器的视角看看系统，再亲手创建一个命名空间。
 cluster:
   nodes: 1
 view: node
@@ -18,7 +18,7 @@ setup:
 tasks:
   - ask:
       en: 'Pod web runs nginx, which is PID 1 inside its container. Which PID does the node give it? Ask the node: `ssh node-1 pgrep -o nginx`'
-      zh-CN: Pod web 运行着 nginx，它在容器里是 PID 1。节点给它的 PID 是多少？到节点上查：`ssh node-1 pgrep -o nginx`
+      zh-CN: Pod web 运行着 nginx，它在容器里是 PID 1。这个进程在节点上的 PID 是多少？到节点上查：`ssh node-1 pgrep -o nginx`
     wanted:
       en: In the answer box, the PID of the first nginx process on node-1.
       zh-CN: 在答案框里填入 node-1 上第一个 nginx 进程的 PID。
@@ -39,7 +39,7 @@ tasks:
 
   - ask:
       en: The folder `/proc/PID/ns` has a link for each namespace of a process. Run `$ ssh node-1 ls -la /proc/PID/ns`, with nginx’s PID on the node in place of PID. Which number does its `ipc` namespace have?
-      zh-CN: 进程的每个命名空间，在 `/proc/PID/ns` 目录里都有一个链接。把 PID 换成 nginx 在节点上的编号，运行 `$ ssh node-1 ls -la /proc/PID/ns`。它的 `ipc` 命名空间编号是多少？
+      zh-CN: 进程的每个命名空间在 `/proc/PID/ns` 目录里都有一个链接。把 PID 换成 nginx 在节点上的编号，运行 `$ ssh node-1 ls -la /proc/PID/ns`。nginx 的 `ipc` 命名空间编号是多少？
     wanted:
       en: In the answer box, the number in brackets after `ipc`.
       zh-CN: 在答案框里填入 `ipc` 后面方括号里的数字。
@@ -55,7 +55,7 @@ tasks:
           zh-CN: 可以让节点自己填入 PID：`$ ssh node-1 'ls -la /proc/$(pgrep -o nginx)/ns'`
     learned:
       en: 'Processes with the same number share that namespace. The node’s own numbers differ: `ssh node-1 ls -la /proc/1/ns`. An IPC namespace keeps shared memory and message queues within the pod.'
-      zh-CN: 编号相同的进程共用同一个命名空间。节点自己的编号不一样：`ssh node-1 ls -la /proc/1/ns`。IPC 命名空间把共享内存和消息队列限制在 Pod 内部。
+      zh-CN: 编号相同的进程共用同一个命名空间。节点自身的命名空间编号则不同：`ssh node-1 ls -la /proc/1/ns`。IPC 命名空间把共享内存和消息队列限制在 Pod 内部。
 
   - ask:
       en: 'Log in with `ssh node-1` and list the network namespaces: `$ lsns -t net`. Then run a command in nginx’s: `$ nsenter -t $(pgrep -o nginx) -n ip addr`'
@@ -69,7 +69,7 @@ tasks:
     hints:
       - text:
           en: Type both at the node’s prompt. `-t` names the process, and `-n` its network namespace.
-          zh-CN: 两条命令都要在节点的提示符下输入。`-t` 指定进程，`-n` 表示它的网络命名空间。
+          zh-CN: 两条命令都要在节点的提示符下输入。`-t` 指定进程，`-n` 表示该进程的网络命名空间。
     solution:
       run: ssh node-1 'nsenter -t $(pgrep -o nginx) -n ip addr'
     nearMisses:
@@ -125,7 +125,7 @@ tasks:
             right: true
             because:
               en: Only the network was swapped. Everything else was still the node’s.
-              zh-CN: 切换的只有网络，其余仍然是节点的。
+              zh-CN: 切换的只有网络，其余命名空间仍然是节点的。
           - text:
               en: '`localhost`'
               zh-CN: '`localhost`'
@@ -143,7 +143,7 @@ tasks:
 
   - ask:
       en: nginx serves the folder `/usr/share/nginx/html`, which the node does not have. List it with `ls`, in the mount namespace of nginx.
-      zh-CN: nginx 的网页放在 `/usr/share/nginx/html`，节点上却没有这个目录。进入 nginx 的挂载命名空间，用 `ls` 列出它。
+      zh-CN: nginx 的网页放在 `/usr/share/nginx/html`，节点上却没有这个目录。进入 nginx 的挂载命名空间，用 `ls` 列出该目录的内容。
     wanted:
       en: A listing that shows `index.html`, made through `nsenter`.
       zh-CN: 通过 `nsenter` 列出目录，结果里有 `index.html`。
@@ -160,7 +160,7 @@ tasks:
       run: ssh node-1 'nsenter -t $(pgrep -o nginx) -m ls /usr/share/nginx/html'
     learned:
       en: In its mount namespace, the image is the root folder. `nsenter --target PID --mount --uts --ipc --net --pid` enters all five, much as the exec command of kubectl does.
-      zh-CN: 在它的挂载命名空间里，根目录就是镜像的内容。`nsenter --target PID --mount --uts --ipc --net --pid` 会同时进入这五个命名空间，kubectl 的 exec 命令原理与此相同。
+      zh-CN: 在 nginx 的挂载命名空间里，根目录就是镜像的内容。`nsenter --target PID --mount --uts --ipc --net --pid` 会同时进入这五个命名空间，kubectl 的 exec 命令原理与此相同。
 
   - ask:
       en: Now give a process a network namespace of its own. On the node, run `$ unshare -fn sleep 3600 &`, then `$ lsns -t net` again.
@@ -185,7 +185,7 @@ tasks:
 
   - ask:
       en: List the addresses in your new namespace, as you did for nginx. Its process is called `unshare`.
-      zh-CN: 像刚才对 nginx 那样，列出这个新命名空间里的地址。它的进程名是 `unshare`。
+      zh-CN: 像刚才对 nginx 那样，列出这个新命名空间里的地址。对应的进程名是 `unshare`。
     nodeDetails: [veth]
     wanted:
       en: '`ip addr`, run through `nsenter` with the PID of `unshare`.'
@@ -214,8 +214,8 @@ tasks:
 
 debrief:
   en: A container is a process in its own pid, network, mount, UTS and IPC namespaces. `/proc/PID/ns` names them, `nsenter` joins them, and `unshare` makes new ones.
-  zh-CN: 容器就是一个进程，只是有自己的 PID、网络、挂载、UTS 和 IPC 命名空间。`/proc/PID/ns` 列出它们，`nsenter` 加入它们，`unshare` 创建新的。
+  zh-CN: 容器就是一个进程，只是有自己的 PID、网络、挂载、UTS 和 IPC 命名空间。命名空间可以在 `/proc/PID/ns` 中查看，用 `nsenter` 加入，用 `unshare` 新建。
 ability:
   en: Enter a container’s namespaces, and make a new one.
-  zh-CN: 进入容器的命名空间，也能自己新建一个。
+  zh-CN: 进入容器的命名空间，并自己新建一个命名空间。
 docs: /docs/concepts/workloads/pods/

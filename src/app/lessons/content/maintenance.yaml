@@ -76,7 +76,7 @@ tasks:
       replace: [{ from: 'minAvailable: 1', to: 'minAvailable: 3' }]
     learned:
       en: Like a Service, the budget finds its pods by their labels. It counts three healthy ones, and wants three.
-      zh-CN: 和 Service 一样，干扰预算按标签找到 Pod。目前健康的 Pod 有三个，它要求的也是三个。
+      zh-CN: 和 Service 一样，干扰预算按标签找到 Pod。目前健康的 Pod 有三个，预算要求的也是三个。
 
   - ask:
       en: 'Now try to drain the node: `kubectl drain node-1 --ignore-daemonsets`'
@@ -84,7 +84,7 @@ tasks:
     predict:
       - ask:
           en: A drain evicts a node’s pods, and waits while a budget forbids that. Your budget wants all three web servers. You are about to drain node-1, and change nothing else. What happens to its web server in the end?
-          zh-CN: 腾空节点就是驱逐它上面的 Pod，干扰预算不允许时就先等着。你的预算要求三个 Web 服务器一个不少。接下来你要腾空 node-1，别的都不改。它上面的 Web 服务器最终会怎样？
+          zh-CN: 腾空节点就是驱逐它上面的 Pod，干扰预算不允许时就先等着。你的预算要求三个 Web 服务器一个不少。接下来你要腾空 node-1，别的都不改。该节点上的 Web 服务器最终会怎样？
         options:
           - text:
               en: It leaves once a replacement has started
@@ -129,11 +129,11 @@ tasks:
       run: kubectl drain node-1 --ignore-daemonsets
     learned:
       en: The node is cordoned, so no new pods are scheduled there. A drain then evicts its pods. While that would violate a budget, kubectl retries every five seconds. If yours is retrying, leave it running.
-      zh-CN: 节点已被封锁，新的 Pod 不会再调度到这里。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。如果它正在重试，就让它继续运行。
+      zh-CN: 节点已被封锁，新的 Pod 不会再调度到这里。腾空的下一步是驱逐 Pod；只要驱逐会违反干扰预算，kubectl 就每五秒重试一次。如果命令正在重试，就让它继续运行。
 
   - ask:
       en: 'The budget lets no drain finish. Let it succeed while the budget still asks for three: change the Deployment, for example in `servers.yaml`. If the drain is not running, start it again.'
-      zh-CN: 有干扰预算拦着，腾空完成不了。预算仍须要求三个，想办法让腾空成功：修改 Deployment，比如改好 `servers.yaml` 再应用。如果腾空命令没在运行，就再运行一次。
+      zh-CN: 有干扰预算拦着，腾空完成不了。请在预算仍要求三个 Pod 的前提下，想办法让腾空成功：修改 Deployment，比如改好 `servers.yaml` 再应用。如果腾空命令没在运行，就再运行一次。
     hints:
       - when: { objects: { kind: pdb, name: web, where: { status.desiredHealthy: { min: 3 } }, count: 0 } }
         text:
@@ -148,7 +148,7 @@ tasks:
           zh-CN: 干扰预算现在允许驱逐了，但得有腾空命令在运行，才会发起驱逐：`$ kubectl drain node-1 --ignore-daemonsets`
       - text:
           en: Three web servers must be left after one is evicted. How many does that take?
-          zh-CN: 驱逐一个之后还得剩下三个，那一共需要几个？
+          zh-CN: 驱逐一个 Pod 后还得剩下三个，那么一共需要几个？
       - text:
           en: 'Set `replicas: 4`. If you stopped the drain, type `$ kubectl drain node-1 --ignore-daemonsets` again.'
           zh-CN: '改成 `replicas: 4`。如果你已经结束了腾空命令，再输入一次 `$ kubectl drain node-1 --ignore-daemonsets`。'
@@ -173,11 +173,11 @@ tasks:
           - run: kubectl delete pdb web
     learned:
       en: No web server is left on the node. A budget of three allows an eviction only once a fourth pod is ready, so a drain never leaves fewer than three.
-      zh-CN: 这个节点上已经没有 Web 服务器了。预算要求三个时，要等第四个 Pod 就绪才允许驱逐，所以腾空不会让可用的服务器少于三个。
+      zh-CN: 这个节点上已经没有 Web 服务器了。预算要求三个 Pod 时，要等第四个 Pod 就绪才允许驱逐，所以腾空不会让可用的服务器少于三个。
 
   - ask:
       en: The new kernel is installed, but node-1 is still cordoned. Let it take pods again, with kubectl’s verb `uncordon`.
-      zh-CN: 内核换好了，但 node-1 仍处于封锁状态。用 kubectl 的 `uncordon` 子命令让它重新接收 Pod。
+      zh-CN: 内核换好了，但 node-1 仍处于封锁状态。用 kubectl 的 `uncordon` 子命令让该节点重新接收 Pod。
     hints:
       - text:
           en: Like `drain`, it takes the name of the node.
@@ -198,7 +198,7 @@ tasks:
       run: kubectl uncordon node-1
     learned:
       en: Its pod does not come back by itself, but the next new pod will find the most room here.
-      zh-CN: 原来的 Pod 不会自己回来，但这个节点现在最空，之后新建的 Pod 会优先调度过来。
+      zh-CN: 原来的 Pod 不会自己回来，但这个节点现在最空闲，之后新建的 Pod 会优先调度过来。
 
 debrief:
   en: A drain cordons a node and evicts its pods, as far as their budgets allow. A budget needs a spare replica, and does not protect against a node failure or a direct deletion.

@@ -97,7 +97,7 @@ tasks:
           zh-CN: '写成 `maxReplicas: 6` 和 `averageUtilization: 50`，然后应用。'
       - text:
           en: '`$ kubectl get hpa` shows its current metrics. The first measurements take about a minute.'
-          zh-CN: '`$ kubectl get hpa` 会显示它当前的指标。第一次测量大约需要一分钟。'
+          zh-CN: '`$ kubectl get hpa` 会显示自动扩缩器当前的指标。第一次测量大约需要一分钟。'
     wanted:
       en: An autoscaler with at most 6 pods and a target of 50%, which has measured its one pod.
       zh-CN: 自动扩缩器最多用 6 个 Pod，目标是 50%，并已测出现有 Pod 的用量。
@@ -113,7 +113,7 @@ tasks:
         - { from: 'averageUtilization: 100', to: 'averageUtilization: 50' }
     learned:
       en: metrics-server collects container resource usage from every kubelet. Every 15 seconds, the autoscaler compares that with its target.
-      zh-CN: metrics-server 从每个 kubelet 收集容器的资源用量，自动扩缩器每 15 秒拿它与目标比较一次。
+      zh-CN: metrics-server 从每个 kubelet 收集容器的资源用量，自动扩缩器每 15 秒将用量与目标值比较一次。
 
   - ask:
       en: 'Let the crowd in: press **Send visitors** on the Service’s card. Watch the pod’s CPU, the latency and the autoscaler’s arithmetic.'
@@ -135,13 +135,13 @@ tasks:
             right: true
             because:
               en: Half the request is 250m for each pod. 600 ÷ 250 is 2.4, which is rounded up.
-              zh-CN: 请求值的一半是每个 Pod 250m。600 ÷ 250 = 2.4，向上取整。
+              zh-CN: 每个 Pod 的目标用量是请求值的一半，即 250m。600 ÷ 250 = 2.4，向上取整。
           - text:
               en: Six, its maximum
               zh-CN: 六个，即最大值
             because:
               en: The target is not an alarm that starts all pods. The autoscaler computes how many it takes to get back to it.
-              zh-CN: 并不是一超过目标就扩到最大。自动扩缩器会计算需要几个 Pod 才能让利用率回到目标值。
+              zh-CN: 自动扩缩器不会一超过目标就扩到最大，而是计算需要几个 Pod 才能让利用率回到目标值。
         experiment:
           actions:
             - &crowd
@@ -181,7 +181,7 @@ tasks:
 
 debrief:
   en: An autoscaler sets the number of replicas so that the pods’ average usage meets a target, as a share of their request. It scales up quickly, and down only after five quiet minutes.
-  zh-CN: 自动扩缩器通过调整副本数，让 Pod 的平均用量与请求值之比接近目标。它扩容很快，缩容则要等负载回落五分钟之后。
+  zh-CN: 自动扩缩器通过调整副本数，让 Pod 的平均用量与请求值之比接近目标。扩容很快，缩容则要等负载回落五分钟之后。
 ability:
   en: Let the number of pods follow the load.
   zh-CN: 让 Pod 的数量随负载自动变化。

@@ -46,7 +46,7 @@ tasks:
       - when: { objects: { kind: deployment, name: web, namespace: team, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.27' } } } }
         text:
           en: Its image is not `nginx:1.27`. Run `$ kubectl delete deployment web -n team`, and create it again.
-          zh-CN: 它的镜像不是 `nginx:1.27`。先运行 `$ kubectl delete deployment web -n team`，再重新创建。
+          zh-CN: Deployment 的镜像不是 `nginx:1.27`。先运行 `$ kubectl delete deployment web -n team`，再重新创建。
       - text:
           en: Without `-n team`, kubectl works in `default`, and reports that `web` already exists.
           zh-CN: 不加 `-n team`，kubectl 就在 `default` 里操作，会报告 `web` 已经存在。
@@ -55,7 +55,7 @@ tasks:
           zh-CN: 输入 `$ kubectl create deployment web -n team --image=nginx:1.27`
     wanted:
       en: In the namespace `team`, a Deployment `web` with one ready pod of `nginx:1.27`.
-      zh-CN: '`team` 里有 Deployment `web`，它有一个就绪的 `nginx:1.27` Pod。'
+      zh-CN: '`team` 里有 Deployment `web`，且有一个就绪的 `nginx:1.27` Pod。'
     steps:
       - text:
           en: Create the namespace `team`
@@ -94,7 +94,7 @@ tasks:
           zh-CN: 先输入 `$ kubectl get pods -n team --as=mei`，再输入 `$ kubectl get pods --as=mei`
     wanted:
       en: 'The binding for mei, and two lists with `--as=mei`: in `team` and in `default`.'
-      zh-CN: 为 mei 创建绑定，再用 `--as=mei` 在 `team` 和 `default` 里各列一次。
+      zh-CN: 为 mei 创建绑定，再用 `--as=mei` 在 `team` 和 `default` 里各列出一次 Pod。
     steps:
       - text:
           en: Let mei work in `team`
@@ -118,11 +118,11 @@ tasks:
       - run: kubectl get pods --as=mei
     learned:
       en: A RoleBinding gives a role, such as the built-in `edit`, in one namespace. Her permissions in `team` do not reach `default`.
-      zh-CN: RoleBinding 只在一个命名空间里授予角色，比如内置的 `edit`。她在 `team` 里的权限对 `default` 无效。
+      zh-CN: RoleBinding 只在一个命名空间里授予角色，比如内置的 `edit`。mei 在 `team` 里的权限对 `default` 无效。
 
   - ask:
       en: 'Give the team one CPU: apply `quota.yaml`. Then scale `web` in the namespace `team` to seven.'
-      zh-CN: 给团队分配一个 CPU：应用 `quota.yaml`。然后把 `team` 命名空间里的 `web` 扩容到七个。
+      zh-CN: 给团队分配一个 CPU：应用 `quota.yaml`。然后把 `team` 命名空间里的 `web` 扩容到七个副本。
     predict:
       - ask:
           en: You will limit the CPU requests in `team` to one CPU in total, and then scale its `web` from one pod to seven. These pods request nothing. What happens to the six new ones?
@@ -161,13 +161,13 @@ tasks:
       - when: { objects: { kind: pods, namespace: team, count: { min: 7 } } }
         text:
           en: The pods were created before the quota. Apply `quota.yaml`, and then type `$ kubectl delete pods --all -n team`
-          zh-CN: 这些 Pod 是在配额之前创建的。先应用 `quota.yaml`，再输入 `$ kubectl delete pods --all -n team`
+          zh-CN: 这些 Pod 是在配额生效前创建的。先应用 `quota.yaml`，再输入 `$ kubectl delete pods --all -n team`
       - text:
           en: Type `$ kubectl scale deployment web -n team --replicas=7`
           zh-CN: 输入 `$ kubectl scale deployment web -n team --replicas=7`
     wanted:
       en: The quota applied first, and then `web` in `team` scaled to seven.
-      zh-CN: 先应用配额，再把 `team` 里的 `web` 扩到七个。
+      zh-CN: 先应用配额，再把 `team` 里的 `web` 扩到七个副本。
     steps:
       - text:
           en: Apply `quota.yaml`
@@ -209,7 +209,7 @@ tasks:
       - when: { objects: { kind: pods, namespace: team, where: { 'spec.containers[0].resources.requests.cpu': { exists: true } } } }
         text:
           en: Four requests must fit into 1000m, but not five. Existing pods keep the request that they were given, so after you correct the file, type `$ kubectl delete pods --all -n team`
-          zh-CN: 请求值要让 1000m 放得下四份，却放不下五份。已有的 Pod 会保留当初补上的请求值，所以改好文件后，还要输入 `$ kubectl delete pods --all -n team`
+          zh-CN: 请求值应使 1000m 够四个 Pod 用，但不够五个用。已有的 Pod 会保留当初补上的请求值，所以改好文件后，还要输入 `$ kubectl delete pods --all -n team`
     wanted:
       en: Exactly four ready pods with a CPU request in `team`.
       zh-CN: '`team` 里正好有四个带 CPU 请求值的就绪 Pod。'
@@ -232,11 +232,11 @@ tasks:
           - { apply: defaults.yaml, replace: [{ from: "AMOUNT", to: "100m" }] }
     learned:
       en: 'Four new pods got the default request. A fifth would exceed the quota, so the rest are refused: `kubectl describe quota -n team`'
-      zh-CN: 四个新 Pod 得到了默认的请求值。再多一个就会超出配额，所以其余的都被拒绝：`kubectl describe quota -n team`
+      zh-CN: 四个新 Pod 得到了默认的请求值。再多一个就会超出配额，所以其余 Pod 都被拒绝：`kubectl describe quota -n team`
 
 debrief:
   en: A namespace separates names and permissions, but not nodes. A ResourceQuota caps its total, and a LimitRange sets defaults and bounds for each container.
-  zh-CN: 命名空间隔开的是名字和权限，节点仍然共用。ResourceQuota 限制它的总量，LimitRange 为每个容器规定默认值和范围。
+  zh-CN: 命名空间隔开的是名字和权限，节点仍然共用。ResourceQuota 限制命名空间的资源总量，LimitRange 为每个容器规定默认值和范围。
 ability:
   en: Give a team a namespace, and cap what it uses.
   zh-CN: 给团队分配命名空间，并限制它的资源用量。

@@ -130,11 +130,11 @@ tasks:
       run: kubectl exec client -- wget -qO- -T 3 web
     learned:
       en: The request got through. As long as no policy selects a pod, it accepts every connection.
-      zh-CN: 请求成功了。只要没有策略选中某个 Pod，它就接受所有连接。
+      zh-CN: 请求成功了。Pod 只要没有被任何策略选中，就接受所有连接。
 
   - ask:
       en: '`deny.yaml` allows no incoming connection to the pods that it selects. Make it select the label `app=web`, apply it, and send the request again.'
-      zh-CN: '`deny.yaml` 对它选中的 Pod 不放行任何入站连接。让它选中标签 `app=web`，应用后再发一次请求。'
+      zh-CN: '`deny.yaml` 会拒绝所选 Pod 的一切入站连接。让这条策略选中带 `app=web` 标签的 Pod，应用后再发一次请求。'
     hints:
       - when: { objects: { kind: networkpolicies, where: { spec.podSelector.matchLabels.app: web }, count: 0 } }
         text:
@@ -171,7 +171,7 @@ tasks:
       - when: { objects: { kind: pod, name: stranger, where: { metadata.labels.role: frontend } } }
         text:
           en: '`stranger` has the label that `allow.yaml` admits. Remove it: `$ kubectl label pod stranger role-`'
-          zh-CN: '`stranger` 带上了 `allow.yaml` 所放行的标签。把它去掉：`$ kubectl label pod stranger role-`'
+          zh-CN: '`stranger` 带上了 `allow.yaml` 所放行的标签。请去掉该标签：`$ kubectl label pod stranger role-`'
       - text:
           en: 'Read `from` in `allow.yaml`: it admits pods by a label.'
           zh-CN: 看看 `allow.yaml` 里的 `from`：它按标签放行 Pod。
@@ -257,7 +257,7 @@ tasks:
       - *type
     wanted:
       en: An egress policy that allows only `app=web` on port 8080, and then a `wget` to `web`.
-      zh-CN: 出站策略只允许 `app=web` 的 8080 端口，之后再用 `wget` 访问 `web`。
+      zh-CN: 出站策略只允许连接 `app=web` 的 8080 端口，之后再用 `wget` 访问 `web`。
     steps:
       - text:
           en: Apply the egress rule for port 8080 of `web`
@@ -278,19 +278,19 @@ tasks:
 
   - ask:
       en: 'Add a second rule to `egress.yaml` that allows DNS: UDP port 53, at any address. `client` must reach `web` by name again, but not example.com.'
-      zh-CN: 在 `egress.yaml` 里再加一条规则放行 DNS：任意地址的 UDP 53 端口。要让 `client` 又能用名字访问 `web`，但访问不了 example.com。
+      zh-CN: 在 `egress.yaml` 里再加一条规则放行 DNS：任意地址的 UDP 53 端口。要让 `client` 重新能用名字访问 `web`，但访问不了 example.com。
     hints:
       - when: { objects: { kind: networkpolicies, where: { 'spec.egress[*].ports[port=53].protocol': { exists: true, not: UDP } } } }
         text:
           en: 'Port 53 is allowed, but not for UDP, which DNS uses. Give it `protocol: UDP`.'
-          zh-CN: '53 端口放行了，但协议不是 DNS 所用的 UDP。请给它写上 `protocol: UDP`。'
+          zh-CN: '53 端口放行了，但协议不是 DNS 所用的 UDP。请为该端口写上 `protocol: UDP`。'
       - when: { objects: { kind: networkpolicies, where: { 'spec.egress[0].ports[*].port': 53, 'spec.egress[0].to': { exists: true } } } }
         text:
           en: Port 53 is in the first rule, so it is allowed only to the pods under its `to`. DNS needs a rule of its own, with a dash in line with `- to:`.
-          zh-CN: 53 端口写在了第一条规则里，所以只对它的 `to` 所列的 Pod 放行。DNS 需要单独一条规则，短横线与 `- to:` 对齐。
+          zh-CN: 53 端口写在了第一条规则里，所以只对该规则中 `to` 所列的 Pod 放行。DNS 需要单独一条规则，短横线与 `- to:` 对齐。
       - text:
           en: A rule without `to` allows every destination, on the ports that it lists. A port is TCP unless you give its `protocol`.
-          zh-CN: 规则不写 `to`，就允许连接任何地址，只限制端口。不写 `protocol` 时，端口默认是 TCP。
+          zh-CN: 规则不写 `to`，就允许连接任何地址，只限制端口。不写 `protocol` 时，默认使用 TCP 协议。
       - text:
           en: 'At the end, in line with `- to:`, add `- ports: [{port: 53, protocol: UDP}]`.'
           zh-CN: '在末尾加一行 `- ports: [{port: 53, protocol: UDP}]`，与 `- to:` 对齐。'
@@ -306,7 +306,7 @@ tasks:
       - *call
     learned:
       en: A connection must pass the sender’s egress rules and the receiver’s ingress rules. Both name the pod’s port, 8080, not the Service’s. Replies need no rule.
-      zh-CN: 一个连接要同时通过发送方的出站规则和接收方的入站规则。两边写的都是 Pod 的 8080 端口，而不是 Service 的端口。响应不需要另写规则。
+      zh-CN: 发送方的出站规则和接收方的入站规则都放行，连接才能建立。两边写的都是 Pod 的 8080 端口，而不是 Service 的端口。响应不需要另写规则。
 
 debrief:
   en: Once a policy selects a pod for a direction, only what some rule allows gets through in that direction. Rules name pods and their ports, and a pod with egress rules needs one for DNS too.

@@ -47,24 +47,24 @@ setup:
 tasks:
   - ask:
       en: '`choir` should have two pods but has none. Find the event that says why, and remove that obstacle only.'
-      zh-CN: '`choir` 应该有两个 Pod，现在却一个都没有。找到说明原因的那条事件，只排除它指出的障碍。'
+      zh-CN: '`choir` 应该有两个 Pod，现在却一个都没有。找到说明原因的那条事件，只排除事件指出的障碍。'
     predict:
       - ask:
           en: The Deployment `choir` has no pods, not even pending ones. You are about to look for the event that says why. Which component wrote it?
-          zh-CN: Deployment `choir` 一个 Pod 都没有，连 Pending 的也没有。接下来你要去找说明原因的事件。它是哪个组件写下的？
+          zh-CN: Deployment `choir` 一个 Pod 都没有，连 Pending 的也没有。接下来你要去找说明原因的事件。这条事件是哪个组件记录的？
         options:
           - text:
               en: The Deployment controller
               zh-CN: Deployment 控制器
             because:
               en: It creates only ReplicaSets, and that worked. The Deployment’s status repeats the ReplicaSet’s error, but its events report nothing but success.
-              zh-CN: 它只创建 ReplicaSet，而这一步成功了。Deployment 的状态只是转述了 ReplicaSet 的错误，它的事件里看不到任何失败。
+              zh-CN: 它只创建 ReplicaSet，而这一步成功了。Deployment 的状态只是转述了 ReplicaSet 的错误，其事件里看不到任何失败。
           - text:
               en: The scheduler
               zh-CN: 调度器
             because:
               en: The scheduler sees only pods that are stored. When it finds no node, there is a Pending pod to describe.
-              zh-CN: 调度器只看得到已经保存的 Pod。如果是它找不到节点，你会看到一个 Pending 的 Pod。
+              zh-CN: 调度器只看得到已经保存的 Pod。如果是调度器找不到节点，你会看到一个 Pending 的 Pod。
           - text:
               en: The ReplicaSet controller
               zh-CN: ReplicaSet 控制器
@@ -80,7 +80,7 @@ tasks:
       - when: { not: &quota { objects: { kind: resourcequota, name: stage, where: { spec.hard.pods: 2 } } } }
         text:
           en: 'The quota was not the obstacle, because it allowed two pods. Bring it back: apply `choir.yaml` with `pods: "2"`.'
-          zh-CN: '配额本来就允许两个 Pod，障碍并不是它。请恢复配额：应用写着 `pods: "2"` 的 `choir.yaml`。'
+          zh-CN: '配额本来就允许两个 Pod，问题不在配额。请恢复配额：应用写着 `pods: "2"` 的 `choir.yaml`。'
       - text:
           en: 'A Deployment creates pods through a ReplicaSet: `$ kubectl describe replicasets -l app=choir`'
           zh-CN: Deployment 通过 ReplicaSet 来创建 Pod：`$ kubectl describe replicasets -l app=choir`
@@ -102,7 +102,7 @@ tasks:
 
   - ask:
       en: The choir needs a third singer. Scale it to three, find out what keeps the new pod off the stage, and get all three running.
-      zh-CN: 合唱团还缺一位歌手。把它扩容到三个副本，查明新 Pod 为什么上不了台，让三个都运行起来。
+      zh-CN: 合唱团还缺一位歌手。请扩容到三个副本，查明新 Pod 为什么上不了台，让三个 Pod 都运行起来。
     hints:
       - text:
           en: After scaling, look where you found the last error.
@@ -136,11 +136,11 @@ tasks:
         replace: [{ from: 'pods: "2"', to: 'pods: "3"' }]
     learned:
       en: A ResourceQuota rejects new objects that would exceed it and leaves existing ones alone. After many failures, the controller’s next attempt can be a quarter of an hour away.
-      zh-CN: ResourceQuota 只拒绝会超出配额的新对象，不动已有的。失败多次之后，控制器可能要过一刻钟才会再试。
+      zh-CN: ResourceQuota 只拒绝会超出配额的新对象，不影响已有对象。失败多次之后，控制器可能要过一刻钟才会再试。
 
 debrief:
   en: A pod that the API server rejects never exists, so there is no pod to describe. Read the events of the owner that tried to create it.
-  zh-CN: 被 API 服务器拒绝的 Pod 根本不存在，也就无从查看。这时要看试图创建它的属主有哪些事件。
+  zh-CN: 被 API 服务器拒绝的 Pod 根本不存在，也就无从查看。这时要查看其属主的事件，因为创建请求是属主发出的。
 ability:
   en: Find the error when a Deployment has no pods.
   zh-CN: 在 Deployment 一个 Pod 都没有时找到报错。

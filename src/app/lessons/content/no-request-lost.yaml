@@ -67,13 +67,13 @@ tasks:
             right: true
             because:
               en: Kubernetes knows that the process runs, but not whether it can answer.
-              zh-CN: Kubernetes 只知道进程在运行，不知道它能不能响应。
+              zh-CN: Kubernetes 只知道进程在运行，不知道进程能不能响应请求。
           - text:
               en: All are answered by old pods until new ones listen
               zh-CN: 新 Pod 开始监听前，全部由旧 Pod 响应
             because:
               en: A rolling update waits for pods to be ready, but nobody looks at their port unless you ask for it.
-              zh-CN: 滚动更新确实会等 Pod 就绪，但你不提要求，集群就不会检查端口。
+              zh-CN: 滚动更新确实会等 Pod 就绪，但如果没有明确要求，集群就不会检查端口。
           - text:
               en: The Service retries them on another pod
               zh-CN: Service 会换一个 Pod 重试
@@ -129,7 +129,7 @@ tasks:
           - run: kubectl delete pods -l app=shop
     learned:
       en: Without a probe, a pod counts as ready the moment its container starts. It got requests that it could not answer, and an old pod was stopped too early.
-      zh-CN: 没有探针时，容器一启动，Pod 就被当作就绪。它还无法响应就收到了请求，旧 Pod 也被过早地停掉了。
+      zh-CN: 没有探针时，容器一启动，Pod 就被当作就绪。新 Pod 还无法响应就收到了请求，旧 Pod 也被过早地停掉了。
 
   - ask:
       en: Remove the `#` before the three lines of `readinessProbe`, change the image to `nginx:1.28`, and apply. In the Apps view, **Compare two futures** shows the difference beforehand.
@@ -166,11 +166,11 @@ tasks:
         - { from: '#  periodSeconds', to: '  periodSeconds' }
     learned:
       en: Now a pod joins the Service only when it answers the probe, and only then may an old one go. The rollout takes longer and loses nothing.
-      zh-CN: 现在 Pod 通过就绪探针的检查后才加入 Service，旧 Pod 也到那时才能停止。更新慢了一些，但没有请求失败。
+      zh-CN: 现在 Pod 通过就绪探针的检查后才加入 Service，旧 Pod 也要到这时才能停止。更新慢了一些，但没有请求失败。
 
   - ask:
       en: 'The template also has a `preStop` pause: a pod that is deleted runs on for three seconds before its program is told to stop. What would happen in a rollout without that?'
-      zh-CN: 模板里还有一段 `preStop` 等待：Pod 被删除后先继续运行三秒，程序才会收到停止通知。如果去掉它，更新时会怎样？
+      zh-CN: 模板里还有一段 `preStop` 等待：Pod 被删除后先继续运行三秒，程序才会收到停止通知。如果去掉这段等待，更新时会怎样？
     options:
       - text:
           en: Nothing, because the readiness probe covers it
@@ -190,7 +190,7 @@ tasks:
         right: true
         because:
           en: The nodes need a moment to learn that a pod has left the Service, and send it requests until then. The pause keeps it answering.
-          zh-CN: Pod 退出 Service 后，各个节点要过一会儿才知道，在此之前仍会把请求发给它。等待片刻，它就还能响应这些请求。
+          zh-CN: Pod 退出 Service 后，各个节点要过一会儿才知道，在此之前仍会把请求发给它。多等片刻再停止，Pod 就仍能响应这些请求。
     experiment:
       actions:
         - run: kubectl patch deployment shop --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/lifecycle"}]'
@@ -202,7 +202,7 @@ tasks:
 
 debrief:
   en: A readiness probe keeps requests away from a pod until it can answer, and makes the rollout wait for it. A short `preStop` pause gives the nodes time to stop sending to a pod that is leaving.
-  zh-CN: 就绪探针让 Pod 在能够响应之前收不到请求，也让滚动更新等它就绪。`preStop` 里短暂的等待，则让节点来得及停止向即将退出的 Pod 转发。
+  zh-CN: 就绪探针让 Pod 在能够响应之前收不到请求，也让滚动更新等待 Pod 就绪。`preStop` 里的短暂等待则给节点留出时间，不再向即将退出的 Pod 转发请求。
 ability:
   en: Release a new version without a failed request.
   zh-CN: 发布新版本，不让任何请求失败。

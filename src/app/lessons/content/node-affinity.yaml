@@ -85,7 +85,7 @@ tasks:
           zh-CN: 请检查 `web-2` 是否要求 `disk=ssd`、偏好 `network=fibre`。Pod 的亲和性不能修改，所以要先运行 `$ kubectl delete pod web-2`，改好文件后重新应用。
       - text:
           en: The preference is the second block under `nodeAffinity`.
-          zh-CN: 偏好在 `nodeAffinity` 下的第二段。
+          zh-CN: 偏好规则是 `nodeAffinity` 下的第二段。
       - text:
           en: 'Write `name: web-2`, and `[fibre]` in place of `[fast]`.'
           zh-CN: '改成 `name: web-2`，并把 `[fast]` 换成 `[fibre]`。'
@@ -97,19 +97,19 @@ tasks:
     predict:
       - ask:
           en: node-2 and node-3 have an SSD. Your next pod requires one too, and prefers `network=fibre` with weight 100. No node has that label. Where does the pod end up?
-          zh-CN: node-2 和 node-3 有 SSD。下一个 Pod 同样要求 SSD，并以权重 100 偏好 `network=fibre`，但没有节点带这个标签。它最后会在哪里？
+          zh-CN: node-2 和 node-3 有 SSD。下一个 Pod 同样要求 SSD，并优先选择 `network=fibre`（权重 100），但没有节点带这个标签。这个 Pod 最后会在哪里？
         options:
           - text: node-2
             at: nodes//node-2
             right: true
             because:
               en: It has an SSD, and more room than node-3.
-              zh-CN: 它有 SSD，剩余资源又比 node-3 多。
+              zh-CN: 该节点有 SSD，剩余资源又比 node-3 多。
           - text: node-3
             at: nodes//node-3
             because:
               en: It won before because of the preference. Labels match exactly or not at all, so `fast` now earns nothing.
-              zh-CN: 它上次胜出靠的是偏好。标签必须完全一致才算匹配，所以 `fast` 这次不加分。
+              zh-CN: 该节点上次胜出靠的是偏好。标签必须完全一致才算匹配，所以 `fast` 这次不加分。
           - text:
               en: Pending, at the scheduler
               zh-CN: 留在调度器，一直 Pending
@@ -124,7 +124,7 @@ tasks:
 
   - ask:
       en: Now require something that no node has. Rename the pod to `web-3`, make it require `disk=nvme`, and apply it.
-      zh-CN: 再试试要求一个所有节点都没有的标签。把 Pod 改名为 `web-3`，让它要求 `disk=nvme`，再应用。
+      zh-CN: 如果要求的标签所有节点都没有，又会怎样？把 Pod 改名为 `web-3`，让它要求 `disk=nvme`，再应用。
     view: { name: scheduling, select: pods/default/web-2 }
     wanted:
       en: A pod `web-3` that requires `disk=nvme`.

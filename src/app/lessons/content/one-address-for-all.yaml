@@ -118,11 +118,11 @@ tasks:
         - { from: 'name: TODO', to: 'name: shop' }
     learned:
       en: 'The API server has stored it: `kubectl get ingress web`. Until an ingress controller runs, an Ingress has no address and no effect.'
-      zh-CN: API 服务器已经保存了它：`kubectl get ingress web`。在 Ingress 控制器运行之前，Ingress 没有地址，也不起任何作用。
+      zh-CN: API 服务器已经保存了这个 Ingress：`kubectl get ingress web`。在 Ingress 控制器运行之前，Ingress 没有地址，也不起任何作用。
 
   - ask:
       en: Install an ingress controller. `ingress-nginx.yaml` has one, with the permissions it needs and a load balancer in front. Apply it, and wait for the address.
-      zh-CN: 安装一个控制器。`ingress-nginx.yaml` 里有 Ingress 控制器、它需要的权限，以及前面的负载均衡器。应用它，等地址出现。
+      zh-CN: 安装一个控制器。`ingress-nginx.yaml` 里有 Ingress 控制器、所需的权限，以及位于控制器前面的负载均衡器。应用该文件，等待地址出现。
     wanted:
       en: A running controller that has given the Ingress an address.
       zh-CN: 控制器在运行，并已给 Ingress 分配地址。
@@ -164,7 +164,7 @@ tasks:
 
   - ask:
       en: 'In `ingress.yaml`, add a second path below the first: `/blog`, for the Service `blog`. Apply it, and open `open http://example.com/blog/today`'
-      zh-CN: '在 `ingress.yaml` 里，在第一条路径下面再加一条 `/blog`，指向 Service `blog`。应用之后，打开 `open http://example.com/blog/today`'
+      zh-CN: '在 `ingress.yaml` 的第一条路径下面再加一条 `/blog`，指向 Service `blog`。应用之后，打开 `open http://example.com/blog/today`'
     predict:
       - ask:
           en: Below the path `/` for the shop, you will add `/blog` for the blog, both of type Prefix. Who answers a request for `/blog/today`?
@@ -177,7 +177,7 @@ tasks:
             right: true
             because:
               en: Both paths match, and the longest match wins.
-              zh-CN: 两条路径都匹配，其中最长的优先。
+              zh-CN: 两条路径都匹配，较长的路径优先。
           - text:
               en: The shop, whose path comes first
               zh-CN: 网店，因为它的路径写在前面
@@ -191,7 +191,7 @@ tasks:
             at: ingresses.networking.k8s.io/default/web
             because:
               en: 'That would be `pathType: Exact`. A prefix also covers everything below it.'
-              zh-CN: '`pathType: Exact` 才要求完全相同。前缀还包括它下面的所有路径。'
+              zh-CN: '`pathType: Exact` 才要求完全相同。前缀匹配还包括其下的所有子路径。'
         experiment:
           actions: &blog
             - apply: ingress.yaml
@@ -250,7 +250,7 @@ tasks:
 
   - ask:
       en: Find out which Service gets a request for `/blogger`, and enter its name.
-      zh-CN: 试试 `/blogger` 的请求会交给哪个 Service，填入它的名字。
+      zh-CN: 试试 `/blogger` 的请求会交给哪个 Service，填入该 Service 的名字。
     browser: true
     hints:
       - when: { answer: { is: blog } }
@@ -273,7 +273,7 @@ tasks:
 
 debrief:
   en: An Ingress routes HTTP requests to Services by host and longest path, but only if a controller runs. The Ingress API remains but is frozen, and its successor is the Gateway API.
-  zh-CN: Ingress 按域名和最长的匹配路径把 HTTP 请求分给各个 Service，前提是有控制器在运行。Ingress API 仍可使用，但不再增加功能，它的继任者是 Gateway API。
+  zh-CN: Ingress 按域名和最长的匹配路径把 HTTP 请求分给各个 Service，前提是有控制器在运行。Ingress API 仍可使用，但不再增加功能，今后由 Gateway API 接替。
 ability:
   en: Route requests to Services by host and path with an Ingress.
   zh-CN: 用 Ingress 按主机名和路径把请求转给不同的 Service。

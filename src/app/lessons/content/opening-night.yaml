@@ -43,7 +43,7 @@ tasks:
       - when: &tooFew { objects: { kind: deployment, name: site, where: { spec.replicas: { max: 4 } } } }
         text:
           en: Your pods cannot serve 450 visits a second. How many would it take?
-          zh-CN: 现有的 Pod 处理不了每秒 450 次访问。算一算，需要几个？
+          zh-CN: 现有的 Pod 处理不了每秒 450 次访问。算一算，需要几个 Pod？
       - when: &tooMany { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 6 } } } }
         text:
           en: That is more pods than you need, and than you can pay for so far.
@@ -74,7 +74,7 @@ tasks:
       - run: kubectl set image deployment/site site=student/site:hotfix
         says:
           en: 'They release a version that crashes. A Deployment’s `spec` defaults to `strategy: {rollingUpdate: {maxUnavailable: 25%}}`, which stops a good pod.'
-          zh-CN: '同事发布了一个一启动就崩溃的版本。Deployment 的 `spec` 里默认是 `strategy: {rollingUpdate: {maxUnavailable: 25%}}`，会为它停掉一个正常的 Pod。'
+          zh-CN: '同事发布了一个一启动就崩溃的版本。Deployment 的 `spec` 里默认是 `strategy: {rollingUpdate: {maxUnavailable: 25%}}`，因此更新时会停掉一个正常的 Pod。'
       - run: sleep 20
     tryAgain: changes
     wanted:
@@ -85,7 +85,7 @@ tasks:
         when: *tooFew
         text:
           en: The Deployment now has too few replicas. Applying `site.yaml` also sets the number that is written there.
-          zh-CN: 现在 Deployment 的副本太少了。应用 `site.yaml` 时，副本数也会变成文件里写的那个。
+          zh-CN: 现在 Deployment 的副本太少了。应用 `site.yaml` 时，副本数也会变成文件里写的值。
       - when: { ran: { command: rollout undo } }
         text:
           en: Rolling back ends the trouble, but visits have failed by then. Prepare the Deployment, so that none does.
@@ -127,7 +127,7 @@ tasks:
       - *lostReplicas
       - text:
           en: Deleted pods come back, because the Deployment still asks for that version. It remembers the one before.
-          zh-CN: 删掉的 Pod 还会回来，因为 Deployment 要的仍是那个版本。不过它还记得上一个版本。
+          zh-CN: 删掉的 Pod 还会回来，因为 Deployment 要的仍是那个版本。不过 Deployment 还记得上一个版本。
       - text:
           en: Type `$ kubectl rollout undo deployment site`
           zh-CN: 输入 `$ kubectl rollout undo deployment site`
@@ -170,7 +170,7 @@ tasks:
       - when: { objects: { kind: deployment, name: site, where: { spec.replicas: { min: 9 } } } }
         text:
           en: That is more pods than you need. Five must remain when a node with a third of them is lost.
-          zh-CN: 用不了这么多 Pod。只要在失去大约三分之一之后，还能剩下五个就够了。
+          zh-CN: 用不了这么多 Pod。只要在失去约三分之一的 Pod 后，还能剩下五个就够了。
       - text:
           en: Kubernetes replaces a dead node’s pods only after five minutes. Until then, the other nodes’ pods must serve all 450 visits a second.
           zh-CN: Kubernetes 要过五分钟才替换故障节点上的 Pod。在这之前，每秒 450 次访问全得靠其他节点上的 Pod。
@@ -218,7 +218,7 @@ tasks:
 
 debrief:
   en: Your site came through a crowd, a bad release and a lost node. Now it is ready for all three.
-  zh-CN: 人潮、发布出错、节点断电，你的网站都挺过来了。再遇到这三件事，也有准备了。
+  zh-CN: 人潮、发布出错、节点断电，你的网站都挺过来了。今后再遇到这些情况，网站也能应对。
 ability:
   en: Prepare a site for a bad night.
   zh-CN: 让网站提前为各种意外做好准备。

@@ -88,14 +88,14 @@ setup:
 tasks:
   - ask:
       en: 'Both pods are running, yet the passenger cannot connect: `$ kubectl exec passenger -- curl -sS -m 3 http://ferry`. Find out why the Service sends them nothing, and correct that, for example in `ferry.yaml`.'
-      zh-CN: 两个 Pod 都在运行，乘客却连不上：`$ kubectl exec passenger -- curl -sS -m 3 http://ferry`。查明 Service 为什么不把请求转给它们，再改正它，比如修改 `ferry.yaml`。
+      zh-CN: 两个 Pod 都在运行，乘客却连不上：`$ kubectl exec passenger -- curl -sS -m 3 http://ferry`。查明 Service 为什么不把请求转给这些 Pod，再排除故障，比如修改 `ferry.yaml`。
     hints:
       - text:
           en: '`$ kubectl get pods` shows 0/1: running, but not ready. The pods’ events say why.'
           zh-CN: '`$ kubectl get pods` 显示 0/1：在运行，但没有就绪。原因见 Pod 的事件。'
       - text:
           en: nginx does not serve the `path` that the probe requests. Change it to `/`, and apply the file.
-          zh-CN: 探针请求的 `path` 在 nginx 上不存在。把它改成 `/`，再应用文件。
+          zh-CN: 探针请求的 `path` 在 nginx 上不存在。请将路径改成 `/`，再应用文件。
     wanted:
       en: Exactly two pods of `ferry`, to which the Service can send requests.
       zh-CN: '`ferry` 正好有两个 Pod，且 Service 能把请求发给它们。'
@@ -108,7 +108,7 @@ tasks:
         replace: [{ from: 'path: /ready', to: 'path: /' }]
     learned:
       en: A Service sends connections to ready pods only. If there are none, the node refuses the connection at once. A failing readiness probe restarts nothing, so it is easily overlooked.
-      zh-CN: Service 只把连接交给就绪的 Pod；一个都没有时，节点立刻拒绝。就绪探针失败不会引起重启，所以容易被忽略。
+      zh-CN: Service 只把连接交给就绪的 Pod；没有就绪的 Pod 时，节点会立刻拒绝连接。就绪探针失败不会引起重启，所以容易被忽略。
 
   - ask:
       en: Send the passenger’s request again, and see where it ends. Then let the passenger through, without deleting anything.
@@ -116,7 +116,7 @@ tasks:
     predict:
       - ask:
           en: 'You are about to send the request again. This time it is not refused: it gets no reply at all, and times out. Where does it fail?'
-          zh-CN: 接下来你要再发一次请求。这回不是被拒绝，而是毫无响应，直到超时。它会在哪里失败？
+          zh-CN: 接下来你要再发一次请求。这回不是被拒绝，而是毫无响应，直到超时。请求会在哪里失败？
         options:
           - text:
               en: At the Service, which has no endpoint for it
@@ -124,14 +124,14 @@ tasks:
             at: services/default/ferry
             because:
               en: A Service without ready endpoints refuses at once, as it did before.
-              zh-CN: Service 没有就绪的端点时会立刻拒绝，刚才就是这样。
+              zh-CN: Service 没有就绪的端点时会立刻拒绝连接，刚才就是这样。
           - text:
               en: At a pod, where the port is closed
               zh-CN: 在 Pod：端口没有程序监听
             at: pods/default/ferry-*
             because:
               en: 'A closed port answers too: the pod’s kernel refuses the connection at once.'
-              zh-CN: 端口没有程序监听也会有响应：内核会立刻拒绝连接。
+              zh-CN: 即使端口没有程序监听，也会有响应：内核会立刻拒绝连接。
           - text:
               en: At the NetworkPolicy
               zh-CN: 在 NetworkPolicy
@@ -139,7 +139,7 @@ tasks:
             right: true
             because:
               en: It drops packets without a word, so the client can only wait.
-              zh-CN: 它悄悄丢掉数据包，客户端只能干等。
+              zh-CN: 策略会悄悄丢弃数据包，客户端只能干等。
         experiment:
           actions:
             - *try
@@ -154,7 +154,7 @@ tasks:
       - when: { objects: { kind: networkpolicies, count: 0 } }
         text:
           en: Without the policy, anybody can board. Apply `ferry.yaml` to bring it back.
-          zh-CN: 没有这条策略，谁都能上船。应用 `ferry.yaml` 把它恢复。
+          zh-CN: 没有这条策略，谁都能上船。请应用 `ferry.yaml` 恢复该策略。
       - text:
           en: 'The passenger needs a ticket: `$ kubectl label pod passenger ticket=valid`'
           zh-CN: 乘客需要一张船票：`$ kubectl label pod passenger ticket=valid`
@@ -179,15 +179,15 @@ tasks:
       - run: kubectl label pod passenger ticket=valid
     learned:
       en: 'A timeout usually means that packets were lost on the way: to a NetworkPolicy, a firewall or a dead node. A refused connection did reach a machine, which rejected it.'
-      zh-CN: 超时通常说明数据包在半路丢了：可能是 NetworkPolicy、防火墙，也可能是节点宕机。被拒绝则说明到达了某台机器，只是它不接受连接。
+      zh-CN: 超时通常说明数据包在半路丢了：可能是 NetworkPolicy、防火墙，也可能是节点宕机。连接被拒绝则说明数据包已到达某台机器，只是对方不接受连接。
 
   - ask:
       en: '`night.yaml` is a second Service for the same pods. Apply it, and have the passenger request `http://night`. Work out the fault from how that fails, correct it, and try once more.'
-      zh-CN: '`night.yaml` 是同一批 Pod 的第二个 Service。应用它，让乘客访问 `http://night`。根据失败的现象判断问题，改好后再请求一次。'
+      zh-CN: '`night.yaml` 为同一批 Pod 定义了第二个 Service。应用该文件，让乘客访问 `http://night`。根据失败的现象判断问题，改好后再请求一次。'
     hints:
       - text:
           en: 'Refused, although the pods are ready: so the connection reaches a pod, and nothing listens there.'
-          zh-CN: Pod 已经就绪，却还是被拒绝：说明连接到达了 Pod，只是那里没有程序监听。
+          zh-CN: Pod 已经就绪，连接却还是被拒绝，说明请求到达了 Pod，只是那里没有程序监听。
       - when: { objects: { kind: service, name: night, where: { 'spec.ports[*].targetPort': { not: 80 } } } }
         text:
           en: 'Compare the Service’s `targetPort` with that of the Service `ferry`, which works: `$ kubectl describe service ferry`'

@@ -104,7 +104,7 @@ tasks:
     solution: *call
     learned:
       en: The packet went down through node-1, across the network and up through node-2. Next, find each part of the view on the machines.
-      zh-CN: 数据包在 node-1 中一路向下，穿过网络，再在 node-2 中一路向上。接下来到机器上找出视图中的每个部分。
+      zh-CN: 数据包在 node-1 中一路向下，穿过网络，再在 node-2 中一路向上。接下来在机器上逐一找出视图中的各个部分。
 
   - ask:
       en: 'Start in the pod: run `ip route` in `client`. What is the address of its default gateway?'
@@ -125,7 +125,7 @@ tasks:
       run: kubectl exec client -- ip route
     learned:
       en: Everything leaves through eth0. The gateway, 10.244.1.1, is the bridge cni0 on the pod’s node.
-      zh-CN: 所有数据包都从 eth0 发出。网关 10.244.1.1 就是所在节点上的网桥 cni0。
+      zh-CN: 所有数据包都从 eth0 发出。网关 10.244.1.1 就是 Pod 所在节点上的网桥 cni0。
 
   - ask:
       en: Now list the routes of node-1, over `ssh`. Which device does the route to 10.244.2.0/24, the pods of node-2, use?
@@ -159,13 +159,13 @@ tasks:
       - when: { answer: { is: 172.18.0.2 } }
         text:
           en: That is node-1, which sends the outer packet. Enter its destination.
-          zh-CN: 这是 node-1 的地址，外层的包是从它发出的。要填的是目的地址。
+          zh-CN: 这是 node-1 的地址，也就是外层包的源地址。要填的是目的地址。
       - text:
           en: The network between the nodes knows nothing of pod addresses.
           zh-CN: 节点之间的网络并不认识 Pod 的地址。
       - text:
           en: 'It is the address of node-2: `$ kubectl get nodes -o wide`'
-          zh-CN: 它就是 node-2 的地址：`$ kubectl get nodes -o wide`
+          zh-CN: 目的地址就是 node-2 的地址：`$ kubectl get nodes -o wide`
     wanted:
       en: In the answer box, the destination address of the outer packet.
       zh-CN: 在答案框里填入外层数据包的目的地址。

@@ -84,7 +84,7 @@ tasks:
       apply: pod-affinity.yaml
     learned:
       en: 'Only node-2 runs the cache, so it wins although it is the fullest. The `topologyKey` defines “together”: here, the same hostname.'
-      zh-CN: 只有 node-2 上有缓存，所以它虽然最满，仍然胜出。`topologyKey` 定义了什么叫“在一起”：这里指主机名相同。
+      zh-CN: 只有 node-2 上有缓存，所以该节点虽然剩余资源最少，仍然胜出。`topologyKey` 定义了什么叫“在一起”：这里指主机名相同。
 
   - ask:
       en: 'Move the cache to node-3: delete the pod `cache`, and give the pod `queue` the label `app=cache`.'
@@ -116,14 +116,14 @@ tasks:
           zh-CN: Pod `cache` 还在：`$ kubectl delete pod cache`
       - text:
           en: '`queue` already has a label `app`, so overwrite it: `$ kubectl label pod queue app=cache --overwrite`'
-          zh-CN: '`queue` 已经有 `app` 标签，所以要覆盖它：`$ kubectl label pod queue app=cache --overwrite`'
+          zh-CN: '`queue` 已经有 `app` 标签，所以需要覆盖原值：`$ kubectl label pod queue app=cache --overwrite`'
     solution:
       - &remove { run: kubectl delete pod cache }
       - &relabel { run: kubectl label pod queue app=cache --overwrite }
     predict:
       - ask:
           en: '`web` requires a pod labelled `app=cache` on its node. You will delete the one on node-2, and give that label to a pod on node-3. Where is `web` afterwards?'
-          zh-CN: '`web` 要求所在节点上有带 `app=cache` 标签的 Pod。接下来你要删除 node-2 上的那个，再把这个标签打给 node-3 上的一个 Pod。之后 `web` 会在哪里？'
+          zh-CN: '`web` 要求所在节点上有带 `app=cache` 标签的 Pod。接下来你要删除 node-2 上的缓存 Pod，再把这个标签打给 node-3 上的一个 Pod。之后 `web` 会在哪里？'
         options:
           - text: node-3
             at: nodes//node-3
@@ -168,7 +168,7 @@ tasks:
     hints:
       - text:
           en: Only a new pod is scheduled, and a new name makes a new pod.
-          zh-CN: 只有新的 Pod 才会被调度，换个名字就是新的 Pod。
+          zh-CN: 只有新的 Pod 才会被调度，换个名字就能创建新的 Pod。
       - text:
           en: 'In `pod-affinity.yaml`, write `name: web-2` under `metadata`, and apply it.'
           zh-CN: '在 `pod-affinity.yaml` 的 `metadata` 下改成 `name: web-2`，再应用。'

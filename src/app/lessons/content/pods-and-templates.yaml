@@ -36,7 +36,7 @@ setup:
 tasks:
   - ask:
       en: 'Two nginx pods listen on port 80, on the same node as the pod `neighbour`. Try to reach them from there: run `wget -qO- -T 3 localhost` inside `neighbour`.'
-      zh-CN: 两个 nginx Pod 都监听 80 端口，和 Pod `neighbour` 在同一个节点上。试着访问它们：在 `neighbour` 里运行 `wget -qO- -T 3 localhost`。
+      zh-CN: 两个 nginx Pod 都监听 80 端口，和 Pod `neighbour` 在同一个节点上。试着访问 nginx：在 `neighbour` 里运行 `wget -qO- -T 3 localhost`。
     hints:
       - text:
           en: '`exec` runs a command in a pod. The pod’s name comes first, then `--`, then the command.'
@@ -64,7 +64,7 @@ tasks:
     predict:
       - ask:
           en: A ReplicaSet keeps a number of pods running, and makes each from a model, its template. This one keeps two pods of `nginx:1.27`. You are about to change the template’s image to `nginx:1.28`. What will happen to the two pods?
-          zh-CN: ReplicaSet 负责维持一定数量的 Pod，每个都按它的模板创建。这里的 ReplicaSet 维持着两个 `nginx:1.27` 的 Pod。接下来你要把模板里的镜像改成 `nginx:1.28`，这两个 Pod 会怎样？
+          zh-CN: ReplicaSet 负责维持一定数量的 Pod，每个 Pod 都按模板创建。这里的 ReplicaSet 维持着两个 `nginx:1.27` 的 Pod。接下来你要把模板里的镜像改成 `nginx:1.28`，这两个 Pod 会怎样？
         options:
           - text:
               en: New pods replace them
@@ -98,7 +98,7 @@ tasks:
           zh-CN: '把最后一行改成 `image: nginx:1.28`，再点击**应用**。'
     wanted:
       en: The image `nginx:1.28` in the template of the ReplicaSet `web`.
-      zh-CN: ReplicaSet `web` 的模板里镜像是 `nginx:1.28`。
+      zh-CN: ReplicaSet `web` 模板里的镜像是 `nginx:1.28`。
     goal:
       objects:
         kind: replicaset
@@ -136,7 +136,7 @@ tasks:
       run: kubectl delete pods -l app=web
     learned:
       en: Both run 1.28. A replacement gets a new name and address, and the current template. A Deployment does this replacing for you, a few pods at a time.
-      zh-CN: 两个都是 1.28 了。补建的 Pod 有新的名字和地址，用的是当前的模板。Deployment 可以替你分批完成这种替换。
+      zh-CN: 两个 Pod 都运行 1.28 了。补建的 Pod 有新的名字和地址，用的是当前的模板。Deployment 可以替你分批完成这种替换。
 
 debrief:
   en: Each pod has its own address and ports, even beside others on one node. A template affects only the pods that are made from it later, so pods are replaced rather than changed.

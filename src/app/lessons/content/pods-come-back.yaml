@@ -41,11 +41,11 @@ setup:
 tasks:
   - ask:
       en: 'Three web servers are running. Stop the program in one of them, which `deploy/web` picks for you: `$ kubectl exec deploy/web -- nginx -s quit`'
-      zh-CN: 三个 Web 服务器正在运行。让其中一个的程序退出，`deploy/web` 会替你选一个：`$ kubectl exec deploy/web -- nginx -s quit`
+      zh-CN: 三个 Web 服务器正在运行。让其中一个服务器的程序退出，`deploy/web` 会替你选一个 Pod：`$ kubectl exec deploy/web -- nginx -s quit`
     predict:
       - ask:
           en: A Deployment runs three web servers. You are about to tell the program in one of them to quit. What will take its place?
-          zh-CN: 一个 Deployment 运行着三个 Web 服务器。接下来你要让其中一个的程序退出。之后由什么来接替它？
+          zh-CN: 一个 Deployment 运行着三个 Web 服务器。接下来你要让其中一个服务器的程序退出。之后由什么来接替它？
         options:
           - text:
               en: A new container in the same pod
@@ -53,13 +53,13 @@ tasks:
             right: true
             because:
               en: The ReplicaSet counts pods, and there were three all along, so it had nothing to do.
-              zh-CN: ReplicaSet 数的是 Pod，而 Pod 始终是三个，所以它无事可做。
+              zh-CN: ReplicaSet 只统计 Pod 的数量，而 Pod 始终是三个，所以无需处理。
           - text:
               en: A new pod, perhaps on another node
               zh-CN: 一个新的 Pod，也许在别的节点上
             because:
               en: A pod does not end with its container, and never moves. The ReplicaSet still counted three.
-              zh-CN: 容器退出不等于 Pod 结束，Pod 也从不换节点。在 ReplicaSet 看来仍是三个。
+              zh-CN: 容器退出不等于 Pod 结束，Pod 也从不换节点。在 ReplicaSet 看来，Pod 仍是三个。
           - text:
               en: Nothing, as it quit without an error
               zh-CN: 无需接替，因为它是正常退出的
@@ -87,7 +87,7 @@ tasks:
       run: kubectl exec deploy/web -- nginx -s quit
     learned:
       en: The kubelet on the pod’s node restarted the container. It is still the same pod, with the same name and IP address. `kubectl get pods` counts its restarts.
-      zh-CN: 是所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里的重启次数增加了。
+      zh-CN: 是 Pod 所在节点的 kubelet 重新启动了容器。Pod 还是原来那个，名字和地址都没变，只是 `kubectl get pods` 里的重启次数增加了。
 
   - ask:
       en: Now delete a whole pod. Any one will do, and `$ kubectl get pods` lists their names.
@@ -105,7 +105,7 @@ tasks:
           zh-CN: 有新的 Pod 了，但并不是因为你删除了某个 Pod。请用 `$ kubectl delete pod NAME` 只删除 Pod。
       - text:
           en: It works as with the pods of your site. Tab completes a long name.
-          zh-CN: 和删除你网站的 Pod 一样。名字太长，可以按 Tab 补全。
+          zh-CN: 方法和删除你网站的 Pod 时一样。名字太长时可以按 Tab 补全。
       - text:
           en: Type `$ kubectl delete pod NAME`, with a name from the list.
           zh-CN: 输入 `$ kubectl delete pod NAME`，把 NAME 换成列表里的一个名字。
@@ -126,7 +126,7 @@ tasks:
           - run: kubectl scale deployment web --replicas=4
     learned:
       en: 'The ReplicaSet created another pod, with a new name and none of the old one’s files. This web server keeps no data, so nothing is lost: it is **stateless**. A database is **stateful**, and needs storage that outlives its pods.'
-      zh-CN: ReplicaSet 补建了一个 Pod：名字是新的，旧 Pod 写下的文件也都不在了。这个 Web 服务器不保存数据，所以没有损失，这叫**无状态**。数据库则是**有状态**的，需要不随 Pod 消失的存储。
+      zh-CN: ReplicaSet 补建了一个 Pod：名字是新的，旧 Pod 写入的文件也都不在了。这个 Web 服务器不保存数据，所以没有损失，这叫**无状态**。数据库则是**有状态**的，需要不随 Pod 消失的存储。
 
   - ask:
       en: The ReplicaSet is the **owner** of the pods, and the Deployment is the owner of the ReplicaSet. Find the ReplicaSet’s name with `$ kubectl get replicasets`, and delete it as you deleted the pod.
@@ -153,7 +153,7 @@ tasks:
 
   - ask:
       en: Get rid of the web servers for good, and of everything that would bring them back.
-      zh-CN: 彻底去掉这些 Web 服务器，连同所有会重建它们的对象。
+      zh-CN: 彻底删除这些 Web 服务器，连同所有会重建它们的对象。
     view: apps
     hints:
       - text:
@@ -177,11 +177,11 @@ tasks:
       run: kubectl delete deployment web
     learned:
       en: 'Nothing asks for pods any more. Deleting a Deployment is enough, because the garbage collector follows the owners: first to the ReplicaSet, then to its pods.'
-      zh-CN: 现在这些 Pod 不会再重建了。只删 Deployment 就够了，垃圾收集器会沿着属主往下清理：先是 ReplicaSet，然后是它的 Pod。
+      zh-CN: 现在这些 Pod 不会再重建了。只删 Deployment 就够了，垃圾收集器会顺着从属关系逐级清理：先是 ReplicaSet，然后是它的 Pod。
 
 debrief:
   en: The kubelet restarts a container, a ReplicaSet replaces a pod, and a Deployment replaces a ReplicaSet. A replacement starts empty, which only a stateless application does not mind.
-  zh-CN: 容器由 kubelet 重启，Pod 由 ReplicaSet 补建，ReplicaSet 由 Deployment 补建。补上来的都是全新的，只有无状态应用才不受影响。
+  zh-CN: 容器由 kubelet 重启，Pod 由 ReplicaSet 补建，ReplicaSet 由 Deployment 补建。接替的容器和 Pod 都是全新的，只有无状态应用才不受影响。
 ability:
   en: Say who repairs a stopped container, a lost pod and a lost ReplicaSet.
   zh-CN: 说出容器退出、Pod 丢失、ReplicaSet 丢失时分别由谁修复。

@@ -75,7 +75,7 @@ tasks:
     hints:
       - text:
           en: Run `wget` inside `client`. `-T 3` makes it give up after three seconds.
-          zh-CN: 在 `client` 里运行 `wget`。加上 `-T 3`，它等三秒就会放弃。
+          zh-CN: 在 `client` 里运行 `wget`。加上 `-T 3`，命令最多等待三秒。
       - &type
         text:
           en: Send the request with `$ kubectl exec client -- wget -qO- -T 3 web`
@@ -98,7 +98,7 @@ tasks:
           - { apply: service.yaml, replace: [{ from: 'app: website', to: 'app: web' }] }
     learned:
       en: 'The name `web` exists, but the Service has no endpoints: its selector matches no pod. The request ends there, and reaches no pod.'
-      zh-CN: '`web` 这个名字是有的，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求到此为止，到不了任何 Pod。'
+      zh-CN: '`web` 这个名字能够解析，但 Service 没有端点：它的选择算符没有匹配到任何 Pod。请求到此为止，到不了任何 Pod。'
 
   - ask:
       en: Make the selector in `service.yaml` match the web pods, and change nothing else. Apply it, and send the request again.
@@ -129,7 +129,7 @@ tasks:
             right: true
             because:
               en: A Service with endpoints can still be wrong. It forwards to `targetPort` without checking it.
-              zh-CN: 有端点不代表 Service 写对了。它只管转发到 `targetPort`，并不检查。
+              zh-CN: 有端点不代表 Service 写对了。Service 只管转发到 `targetPort`，并不检查这个端口。
         experiment:
           actions: &select
             - apply: service.yaml
@@ -145,7 +145,7 @@ tasks:
       - when: { objects: { kind: service, name: web, where: { spec.selector.app: { not: web } } } }
         text:
           en: 'Both web pods have the label `app: web`. Write that under `selector`, and apply.'
-          zh-CN: '两个 web Pod 的标签都是 `app: web`。把它写在 `selector` 下面，然后应用。'
+          zh-CN: '两个 web Pod 的标签都是 `app: web`。把这个标签写在 `selector` 下面，然后应用。'
       - when: { objects: { kind: service, name: web, where: { 'spec.ports[0].targetPort': { not: 80 } } } }
         text:
           en: Leave `targetPort` at 80 for now, to see how that mistake looks.
@@ -263,7 +263,7 @@ tasks:
       - run: kubectl exec client -- wget -qO- -T 3 web:9000
     learned:
       en: 'A Service’s address answers only on its own `port`. A call to it on the pods’ port times out: `kubectl exec client -- wget -qO- -T 3 web:8080`'
-      zh-CN: Service 的地址只在它自己的 `port` 上响应。拿 Pod 的端口去访问它，只会超时：`kubectl exec client -- wget -qO- -T 3 web:8080`
+      zh-CN: Service 的地址只在它自己的 `port` 上响应。用 Pod 的端口访问这个地址，只会超时：`kubectl exec client -- wget -qO- -T 3 web:8080`
 
 debrief:
   en: Clients call `port`, and the Service forwards to `targetPort` on the pods that its selector matches. If a connection is refused, check first whether there are endpoints, and then their port.

@@ -91,7 +91,7 @@ tasks:
     predict:
       - ask:
           en: You will start `shop`, which has the high priority 1000 and requests 2 CPUs. No node has that much free, so one running pod has to go. Which one?
-          zh-CN: 接下来你要启动 `shop`，它的优先级高达 1000，请求 2 个 CPU。没有节点还剩这么多，所以得有一个运行中的 Pod 让位。是哪一个？
+          zh-CN: 接下来你要启动 `shop`，它的优先级高达 1000，请求 2 个 CPU。各节点剩余的 CPU 都不够，所以得有一个运行中的 Pod 让位。是哪一个？
         options:
           - text:
               en: '`db`: priority 1000, 3.5 CPUs'
@@ -114,7 +114,7 @@ tasks:
             at: pods/default/report
             because:
               en: It is the smallest that would do, but the scheduler compares the victims’ priorities, not their sizes.
-              zh-CN: 在腾得出足够资源的 Pod 里，它是最小的，但调度器比较的是被抢占者的优先级，而不是大小。
+              zh-CN: 在能腾出足够资源的 Pod 里，它的资源请求最小，但调度器比较的是被抢占者的优先级，而不是大小。
         experiment:
           actions: *shop
           goal: [*placed, { objects: { kind: pod, name: mail, count: 0 } }]
@@ -124,7 +124,7 @@ tasks:
           - { apply: preemption.yaml }
     learned:
       en: The first attempt found no room, so the scheduler preempted `mail`. Once that had terminated, another attempt chose node-2.
-      zh-CN: 第一次哪里都放不下，于是调度器抢占了 `mail`。等它终止后再次调度，选中了 node-2。
+      zh-CN: 第一次调度时所有节点都放不下，于是调度器抢占了 `mail`。等它终止后，调度器再次尝试，选中了 node-2。
 
   - ask:
       en: Start `shop-2`, with the same priority and a request of 3 CPUs, and follow the decision.
@@ -156,7 +156,7 @@ tasks:
         - { from: 'cpu: "2"', to: 'cpu: "3"' }
     learned:
       en: 'This time `report` had to go. A preempted pod is deleted, not moved: only a controller would create another.'
-      zh-CN: 这次让位的是 `report`。被抢占的 Pod 会被删除，而不是搬走；只有控制器才会再创建一个。
+      zh-CN: 这次让位的是 `report`。被抢占的 Pod 会被删除，而不是搬走；只有受控制器管理的 Pod 才会补建。
 
   - ask:
       en: Start one more of that size, `shop-3`.
@@ -182,11 +182,11 @@ tasks:
       replace: [{ from: 'name: shop-2', to: 'name: shop-3' }]
     learned:
       en: 'It stays Pending: no pod of lower priority is left.'
-      zh-CN: 它一直 Pending：已经没有优先级更低的 Pod 了。
+      zh-CN: 这个 Pod 一直 Pending：已经没有优先级更低的 Pod 了。
 
 debrief:
   en: A pod that fits nowhere can preempt pods of lower priority, the lowest first. Priority decides who gets the room, but does not create any.
-  zh-CN: 哪里都放不下的 Pod 可以抢占优先级更低的 Pod，从最低的开始。优先级只决定资源归谁，并不能增加资源。
+  zh-CN: 所有节点都放不下某个 Pod 时，它可以抢占优先级更低的 Pod，从最低的开始。优先级只决定资源归谁，并不能增加资源。
 ability:
   en: Let an important pod take the place of less important ones.
   zh-CN: 让重要的 Pod 抢占次要 Pod 的资源。

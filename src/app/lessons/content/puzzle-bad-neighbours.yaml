@@ -5,7 +5,7 @@ title:
   zh-CN: 谜题：不做邻居
 about:
   en: Keep replicas away from each other and from a noisy pod, even if one must wait.
-  zh-CN: 让副本彼此分开，也避开抢资源的 Pod，哪怕有一个只能等待。
+  zh-CN: 让副本彼此分开，也避开抢资源的 Pod，哪怕有一个副本只能等待。
 cluster:
   addons: [cloud-controller-manager, kube-proxy]
   nodes:
@@ -60,7 +60,7 @@ tasks:
     checklist:
       - text:
           en: One is on node-1, one on node-3, and the third stays Pending
-          zh-CN: node-1 和 node-3 上各一个，第三个保持 Pending
+          zh-CN: node-1 和 node-3 上各一个 Pod，第三个保持 Pending
         goal: &target
           placement: { selector: app=web, nodes: { node-1: 1, node-3: 1 }, pending: 1 }
       - text:
@@ -124,7 +124,7 @@ tasks:
             - objects: { kind: pods, selector: app=web, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[1].topologyKey': { exists: true, not: kubernetes.io/hostname } } }
         text:
           en: 'A rule’s `topologyKey` is not `kubernetes.io/hostname`. Only that label tells these nodes apart: they are all in one zone.'
-          zh-CN: 有规则的 `topologyKey` 不是 `kubernetes.io/hostname`。这些节点都在同一个可用区，只有这个标签能把它们区分开。
+          zh-CN: 有一条规则的 `topologyKey` 不是 `kubernetes.io/hostname`。这些节点都在同一个可用区，只有这个标签能把它们区分开。
       - when: { objects: { kind: pods, selector: app=web, where: { spec.affinity.podAffinity: { exists: true } } } }
         text:
           en: '`podAffinity` draws pods together. `podAntiAffinity` keeps them apart.'

@@ -5,7 +5,7 @@ title:
   zh-CN: 谜题：先用便宜的
 about:
   en: Fill the cheapest node, and send the rest to the next cheapest.
-  zh-CN: 先填满最便宜的节点，剩下的放到第二便宜的节点。
+  zh-CN: 先填满最便宜的节点，剩下的 Pod 放到第二便宜的节点。
 cluster:
   # With this seed, the ties of the lucky near misses go the right way.
   seed: 4
@@ -45,7 +45,7 @@ tasks:
     checklist:
       - text:
           en: The scheduler puts two on node-2 and one on node-3, and not by chance
-          zh-CN: 调度器在 node-2 上放两个、node-3 上放一个，且不靠运气
+          zh-CN: 调度器在 node-2 上放两个 Pod、node-3 上放一个，且不靠运气
         goal: &target
           placement: { selector: app=worker, nodes: { node-2: 2, node-3: 1 } }
       - text:
@@ -106,13 +106,13 @@ tasks:
     hints:
       - text:
           en: A requirement only says yes or no. To rank the nodes by `price`, give them points with preferred node affinity.
-          zh-CN: 硬性规则只分行与不行。要按 `price` 给节点排先后，就用节点亲和性的偏好规则加分。
+          zh-CN: 硬性规则只判断节点是否可用。要按 `price` 给节点排先后，就用节点亲和性的偏好规则加分。
       - when:
           - objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } }
           - objects: { kind: pods, selector: app=worker, where: { spec.nodeName: node-2 }, count: 2 }
         text:
           en: The cheapest node has room for two pods, and your requirement leaves the third no other node.
-          zh-CN: 最便宜的节点只放得下两个 Pod，而你写的硬性规则没给第三个留别的去处。
+          zh-CN: 最便宜的节点只放得下两个 Pod，而你写的硬性规则没给第三个 Pod 留别的去处。
       - when: { objects: { kind: pods, selector: app=worker, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable }, count: 3 } }
         text:
           en: No node can take any of the pods. The nodes’ label is `price`, with the values `low`, `medium` and `high`.
@@ -206,7 +206,7 @@ tasks:
 
 debrief:
   en: Preferred node affinity ranks the nodes and leaves a way out when the best one is full. Its points compete with the other scores, so the gap between the weights matters.
-  zh-CN: 节点亲和性的偏好给节点排出先后，首选节点满了也还有退路。它的得分要和其他得分相加比较，所以权重之间的差距很重要。
+  zh-CN: 节点亲和性的偏好给节点排出先后，首选节点满了也还有退路。这项得分要与其他得分相加后再比较，所以权重之间的差距很重要。
 ability:
   en: Rank nodes with preferred node affinity.
   zh-CN: 用节点亲和性的偏好规则给节点排出先后。

@@ -45,7 +45,7 @@ tasks:
     checklist:
       - text:
           en: The scheduler puts one on node-1 and one on node-3, and not by chance
-          zh-CN: 调度器在 node-1 和 node-3 上各放一个，且不靠运气
+          zh-CN: 调度器在 node-1 和 node-3 上各放一个 Pod，且不靠运气
         goal: &target
           placement: { selector: app=db, nodes: { node-1: 1, node-3: 1 } }
       - text:
@@ -106,7 +106,7 @@ tasks:
     hints:
       - text:
           en: Without a rule, the three nodes tie and chance decides. Use their `disk` label to rule one out.
-          zh-CN: 没有规则时，三个节点得分相同，结果全凭运气。请用 `disk` 标签排除其中一个。
+          zh-CN: 没有规则时，三个节点得分相同，结果全凭运气。请用 `disk` 标签排除其中一个节点。
       - when: { objects: { kind: pods, selector: app=db, where: { spec.nodeSelector: { exists: true } } } }
         text:
           en: A `nodeSelector` allows one value for a label. Node affinity allows a list.
@@ -203,7 +203,7 @@ tasks:
 
 debrief:
   en: The scheduler picks at random among nodes with the same score, so one good result proves nothing. Required node affinity takes the wrong nodes out of the draw.
-  zh-CN: 得分相同时，调度器会随机挑一个节点，所以一次放对说明不了问题。硬性节点亲和性会直接排除不合适的节点。
+  zh-CN: 得分相同时，调度器会随机挑一个节点，所以一次调度正确说明不了问题。硬性节点亲和性会直接排除不合适的节点。
 ability:
   en: Rule out the wrong nodes, so that a placement is no matter of luck.
   zh-CN: 排除不合适的节点，让调度结果不靠运气。

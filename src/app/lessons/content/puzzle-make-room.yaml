@@ -131,7 +131,7 @@ tasks:
     checklist:
       - text:
           en: One is on node-2, one on node-3, and the third stays Pending
-          zh-CN: node-2 和 node-3 上各一个，第三个保持 Pending
+          zh-CN: node-2 和 node-3 上各一个 Pod，第三个保持 Pending
         goal:
           - objects: { kind: pods, selector: app=shop, where: { spec.priority: { min: 1, max: 100 } }, count: 0 }
           - &target
@@ -203,15 +203,15 @@ tasks:
       - when: { objects: { kind: pods, selector: app=shop, where: { spec.priority: { min: 1001 } } } }
         text:
           en: That priority is above that of `db`. An equal one cannot preempt it.
-          zh-CN: 这个优先级比 `db` 的还高。优先级相等就不会抢占它。
+          zh-CN: 这个优先级比 `db` 的还高。两者优先级相等时就不会发生抢占。
       - when: { objects: { kind: pods, selector: app=shop, where: { spec.priority: { max: 10 } } } }
         text:
           en: The priority of `shop` is not above that of any running pod, so it preempts none. Without a `priorityClassName`, it is 0.
-          zh-CN: '`shop` 的优先级不比任何运行中的 Pod 高，所以谁也抢占不了。不写 `priorityClassName` 时，优先级是 0。'
+          zh-CN: '`shop` 的优先级不比任何运行中的 Pod 高，所以无法抢占任何 Pod。不写 `priorityClassName` 时，优先级是 0。'
       - when: { objects: { kind: pods, selector: app=shop, where: { 'spec.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution[*].topologyKey': { exists: true, not: kubernetes.io/hostname } } } }
         text:
           en: 'A rule’s `topologyKey` is not `kubernetes.io/hostname`. Only that label tells these nodes apart: they are all in one zone.'
-          zh-CN: 有规则的 `topologyKey` 不是 `kubernetes.io/hostname`。这些节点都在同一个可用区，只有这个标签能把它们区分开。
+          zh-CN: 有一条规则的 `topologyKey` 不是 `kubernetes.io/hostname`。这些节点都在同一个可用区，只有这个标签能把它们区分开。
       - when: { any: [{ objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-2 }, count: 2 } }, { objects: { kind: pods, selector: app=shop, where: { spec.nodeName: node-3 }, count: 2 } }] }
         text:
           en: A node that has been emptied has room for two. Keep the `shop` pods apart.
@@ -317,7 +317,7 @@ tasks:
 
 debrief:
   en: A pod can preempt only pods of strictly lower priority, and the scheduler picks the least important victims. Preemption makes room, but the pod’s other rules still apply.
-  zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会优先抢占最不重要的。抢占只负责腾出资源，Pod 的其他规则依然有效。
+  zh-CN: Pod 只能抢占优先级严格低于自己的 Pod，调度器会先选择其中最不重要的。抢占只负责腾出资源，Pod 的其他规则依然有效。
 ability:
   en: Choose a priority that preempts only the pods that you can spare.
   zh-CN: 选出合适的优先级，只抢占可以让位的 Pod。

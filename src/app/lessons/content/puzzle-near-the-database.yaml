@@ -5,7 +5,7 @@ title:
   zh-CN: 谜题：靠近数据库
 about:
   en: Keep pods close to a database whose own node is full.
-  zh-CN: 数据库所在的节点已满，让 Pod 尽量靠近它。
+  zh-CN: 数据库所在的节点已满，让 Pod 尽量靠近数据库。
 cluster:
   # With this seed, the ties of the lucky near misses go the right way.
   seed: 1
@@ -62,7 +62,7 @@ tasks:
     checklist:
       - text:
           en: The scheduler puts both on node-2, and not by chance
-          zh-CN: 调度器把两个都放到 node-2，且不靠运气
+          zh-CN: 调度器把两个 Pod 都放到 node-2，且不靠运气
         goal: &target
           placement: { selector: app=api, nodes: { node-2: 2 } }
       - text:
@@ -128,7 +128,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { contains: kubernetes.io/hostname, matches: '"db"' } } } }
         text:
           en: With the hostname as `topologyKey`, only node-1 counts as near, and it is full.
-          zh-CN: '`topologyKey` 用主机名时，只有 node-1 算“靠近”，而它已经满了。'
+          zh-CN: '`topologyKey` 用主机名时，只有 node-1 算“靠近”，而该节点已经满了。'
       - when:
           - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { exists: true } } }
           - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { contains: '"db"' } }, count: 0 }
@@ -140,7 +140,7 @@ tasks:
           - objects: { kind: pods, selector: app=api, where: { spec.affinity.podAffinity: { matches: '"(kubernetes\.io/hostname|topology\.kubernetes\.io/zone)"' } }, count: 0 }
         text:
           en: 'The `topologyKey` must be the whole key of a label that node-1 and node-2 share, and node-3 does not: `$ kubectl get nodes --show-labels`'
-          zh-CN: '`topologyKey` 要写节点标签完整的键，而且这个标签在 node-1 和 node-2 上相同、在 node-3 上不同：`$ kubectl get nodes --show-labels`'
+          zh-CN: '`topologyKey` 要写节点标签的完整键名，而且这个标签在 node-1 和 node-2 上相同、在 node-3 上不同：`$ kubectl get nodes --show-labels`'
       - text:
           en: 'Under `affinity.podAffinity`, write `requiredDuringSchedulingIgnoredDuringExecution` with a `labelSelector` for `app: db`, and `topologyKey: topology.kubernetes.io/zone`.'
           zh-CN: '在 `affinity.podAffinity` 下写 `requiredDuringSchedulingIgnoredDuringExecution`：`labelSelector` 选择 `app: db`，再写上 `topologyKey: topology.kubernetes.io/zone`。'
@@ -229,7 +229,7 @@ tasks:
 
 debrief:
   en: 'Pod affinity places a pod by where other pods are, so new pods follow when those move. The `topologyKey` says how near is near enough: the same node, or the same zone.'
-  zh-CN: Pod 亲和性按其他 Pod 的位置来放置 Pod，它们换了地方，新建的 Pod 也会跟过去。`topologyKey` 决定多近才算近：同一个节点，还是同一个可用区。
+  zh-CN: Pod 亲和性按其他 Pod 的位置来放置 Pod，那些 Pod 换了位置，新建的 Pod 也会跟过去。`topologyKey` 决定多近才算近：同一个节点，还是同一个可用区。
 ability:
   en: Choose how near a pod must be to another with `topologyKey`.
   zh-CN: 用 `topologyKey` 决定两个 Pod 要靠得多近。

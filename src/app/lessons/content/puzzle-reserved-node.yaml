@@ -41,11 +41,11 @@ files:
 tasks:
   - ask:
       en: Two nodes have a GPU, but one is under repair. Get the `train` pod onto the other. Do not name a node, or change the nodes or the requests.
-      zh-CN: 两个节点有 GPU，但其中一个正在维修。请让 `train` Pod 落到另一个上。不能写节点的名字，也不能改节点和资源请求。
+      zh-CN: 两个节点有 GPU，但其中一个正在维修。请让 `train` Pod 调度到另一个节点上。不能写节点的名字，也不能改节点和资源请求。
     checklist:
       - text:
           en: The scheduler puts it on node-3, and not by chance
-          zh-CN: 调度器把它放到 node-3，且不靠运气
+          zh-CN: 调度器把 Pod 放到 node-3，且不靠运气
         goal: &target
           placement: { selector: app=train, nodes: { node-3: 1 } }
       - text:
@@ -110,7 +110,7 @@ tasks:
       - when: { objects: { kind: pods, selector: app=train, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
         text:
           en: No node can take the pod. A toleration must match the key, value and effect of node-3’s taint, and a selector must match its label, `gpu=a100`.
-          zh-CN: 没有节点能接收这个 Pod。容忍度要和 node-3 污点的键、值、效果都对得上，选择算符也要和它的标签 `gpu=a100` 一致。
+          zh-CN: 没有节点能接收这个 Pod。容忍度要和 node-3 污点的键、值、效果都对得上，选择算符也要和该节点的标签 `gpu=a100` 一致。
       - when: { objects: { kind: deployment, name: train, where: { 'spec.template.spec.tolerations[*].operator': Exists, 'spec.template.spec.tolerations[*].key': { exists: false } } } }
         text:
           en: A toleration without a key tolerates every taint, also that of the node under repair.
@@ -180,7 +180,7 @@ tasks:
 
 debrief:
   en: A toleration opens a node, and a selector or affinity leads the pod there. Tolerate only the taint that you mean, because the others are there for a reason.
-  zh-CN: 容忍度只是允许 Pod 进入节点，把它引过去要靠选择算符或亲和性。只容忍你需要的那个污点，别的污点自有它的用处。
+  zh-CN: 容忍度只是允许 Pod 进入节点，要把 Pod 引过去，还得靠选择算符或亲和性。只容忍你需要的那个污点，其他污点各有用处。
 ability:
   en: Lead a pod to a tainted node, and tolerate only the taint that you mean.
   zh-CN: 把 Pod 引到有污点的节点上，且只容忍该容忍的污点。

@@ -5,7 +5,7 @@ title:
   zh-CN: 谜题：大小正合适
 about:
   en: Steer three pods to one node with nothing but their requests.
-  zh-CN: 只靠资源请求，把三个 Pod 引到同一个节点上。
+  zh-CN: 只靠资源请求，让三个 Pod 落到同一个节点上。
 cluster:
   addons: [cloud-controller-manager, kube-proxy]
   nodes:
@@ -43,7 +43,7 @@ tasks:
     checklist:
       - text:
           en: The scheduler puts all three on node-2, and not by chance
-          zh-CN: 调度器把三个都放到 node-2，且不靠运气
+          zh-CN: 调度器把三个 Pod 都放到 node-2，且不靠运气
         goal: &target
           placement: { selector: app=cache, nodes: { node-2: 3 } }
       - text:
@@ -88,15 +88,15 @@ tasks:
         goal: *target
         unmet:
           - en: The test replaced the pods. The new ones missed the target, or needed luck.
-            zh-CN: 测试重建了 Pod，新 Pod 没有落在目标位置，或者只是碰巧落对。
+            zh-CN: 测试重建了 Pod，新 Pod 不在目标位置，或者只是碰巧位置正确。
     hints:
       - text:
           en: Compare the columns of the nodes. What does node-2 have more of than both others?
-          zh-CN: 比较各节点的柱状图：node-2 的哪种资源比另外两个都多？
+          zh-CN: 比较各节点的柱状图：node-2 的哪种资源比另外两个节点都多？
       - when: { objects: { kind: pods, selector: app=cache, where: { 'status.conditions[type=PodScheduled].reason': Unschedulable } } }
         text:
           en: A pod fits nowhere. The requests of all three together must fit on node-2.
-          zh-CN: 有 Pod 哪里都放不下。三个 Pod 的资源请求加起来，不能超过 node-2 的容量。
+          zh-CN: 有 Pod 放不进任何节点。三个 Pod 的资源请求加起来，不能超过 node-2 的容量。
       - text:
           en: Request more `memory` than the 4Gi of the small nodes, but less than a third of 16Gi.
           zh-CN: '`memory` 的请求值要大于小节点的 4Gi，但要小于 16Gi 的三分之一。'
@@ -150,7 +150,7 @@ tasks:
 
 debrief:
   en: A node is ruled out if its unreserved room is less than the pod requests. Each pod that is placed reserves its share, so the next one finds less.
-  zh-CN: 未被预留的资源少于 Pod 的请求值，节点就会被排除。每放入一个 Pod 都会预留一份，留给下一个的就更少。
+  zh-CN: 节点上未预留的资源少于 Pod 的请求值时，该节点就会被排除。每放入一个 Pod 都要预留一份资源，留给后续 Pod 的就更少。
 ability:
   en: Work out from its requests where a pod will fit.
   zh-CN: 根据资源请求算出 Pod 放得进哪些节点。

@@ -73,12 +73,12 @@ tasks:
     checklist:
       - text:
           en: The scheduler puts 1, 1 and 2 on the nodes, and not by chance
-          zh-CN: 调度器在三个节点上分别放 1、1、2 个，且不靠运气
+          zh-CN: 调度器在三个节点上分别放 1、1、2 个 Pod，且不靠运气
         goal: &target
           placement: { selector: app=web, nodes: { node-1: 1, node-2: 1, node-3: 2 } }
       - text:
           en: No `nodeSelector` or node affinity; the rest is unchanged
-          zh-CN: 没有用 `nodeSelector` 或节点亲和性，其余一切未改动
+          zh-CN: 没有用 `nodeSelector` 或节点亲和性，其余配置保持不变
         needs: [1]
         goal:
           - objects:
@@ -128,11 +128,11 @@ tasks:
         goal: *target
         unmet:
           - en: The test replaced the pods. The new ones missed the target, or needed luck.
-            zh-CN: 测试重建了 Pod，新 Pod 没有落在目标位置，或者只是碰巧落对。
+            zh-CN: 测试重建了 Pod，新 Pod 不在目标位置，或者只是碰巧位置正确。
     hints:
       - text:
           en: The empty node attracts the pods. A pod can have several `topologySpreadConstraints`, and all must hold.
-          zh-CN: 空闲的节点会把 Pod 吸引过去。一个 Pod 可以有多条 `topologySpreadConstraints`，它们必须同时满足。
+          zh-CN: 空闲的节点会把 Pod 吸引过去。一个 Pod 可以有多条 `topologySpreadConstraints`，这些约束必须同时满足。
       - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].topologyKey': { exists: true }, 'spec.topologySpreadConstraints[*].labelSelector': { exists: false } } } }
         text:
           en: A constraint without a `labelSelector` counts no pods, so it has no effect.
@@ -148,11 +148,11 @@ tasks:
       - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].topologyKey': { equals: topology.kubernetes.io/zone, not: kubernetes.io/hostname } } } }
         text:
           en: A constraint on zones does not care which node of a zone gets the pods.
-          zh-CN: 针对可用区的约束，不管 Pod 落在可用区里的哪个节点上。
+          zh-CN: 针对可用区的约束并不关心 Pod 落在区内的哪个节点上。
       - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].topologyKey': { equals: kubernetes.io/hostname, not: topology.kubernetes.io/zone } } } }
         text:
           en: A constraint on nodes does not care which zone a node is in.
-          zh-CN: 针对节点的约束，不管节点在哪个可用区。
+          zh-CN: 针对节点的约束并不关心节点在哪个可用区。
       - when: { objects: { kind: pods, selector: app=web, where: { 'spec.topologySpreadConstraints[*].maxSkew': { min: 2 } } } }
         text:
           en: '`maxSkew` is the difference that a constraint allows, so only 1 keeps the numbers even.'
@@ -242,7 +242,7 @@ tasks:
 
 debrief:
   en: A spread constraint balances only the domains of its own `topologyKey`. To survive the loss of a zone and of a node, write one for each.
-  zh-CN: 一条分布约束只均衡它的 `topologyKey` 划出的那些拓扑域。既要扛住可用区故障又要扛住节点故障，就各写一条。
+  zh-CN: 一条分布约束只在其 `topologyKey` 划分的拓扑域之间保持均衡。既要扛住可用区故障又要扛住节点故障，就得各写一条约束。
 ability:
   en: Balance replicas over zones and nodes at once.
   zh-CN: 同时在可用区和节点两个层面均衡副本。

@@ -85,7 +85,7 @@ files:
 tasks:
   - ask:
       en: '`classes.yaml` has three pods that differ only in their resources. Apply it. Then describe the pod `request-only`, and enter its quality of service (QoS) class.'
-      zh-CN: '`classes.yaml` 里的三个 Pod 只有 `resources` 不同。应用它，再用 `describe` 查看 Pod `request-only`，填入它的服务质量（QoS）类。'
+      zh-CN: '`classes.yaml` 里的三个 Pod 只有 `resources` 不同。应用这个文件，再用 `describe` 查看 Pod `request-only`，填入它的服务质量（QoS）类。'
     hints:
       - when: { answer: { is: [Guaranteed, BestEffort] } }
         text:
@@ -96,7 +96,7 @@ tasks:
           zh-CN: 在 `$ kubectl describe pod request-only` 的输出里找 `QoS Class` 这一行。
     wanted:
       en: Three running pods, and the QoS class of `request-only` in the answer box.
-      zh-CN: 三个 Pod 在运行，并在答案框里填入 `request-only` 的 QoS 类。
+      zh-CN: 三个 Pod 运行后，在答案框里填入 `request-only` 的 QoS 类。
     steps:
       - text:
           en: Apply `classes.yaml`
@@ -114,7 +114,7 @@ tasks:
       - run: kubectl describe pod request-only
     learned:
       en: No numbers is BestEffort. Guaranteed needs requests equal to limits for both CPU and memory, in every container. The rest is Burstable.
-      zh-CN: 什么都不写是 BestEffort；每个容器的 CPU 和内存都设了限制值，且请求值与之相等，才是 Guaranteed；其余都是 Burstable。
+      zh-CN: 请求值和限制值都不写是 BestEffort；每个容器的 CPU 和内存都设了限制值，且请求值与之相等，才是 Guaranteed；其余都是 Burstable。
 
   - ask:
       en: Suppose that the node runs short of memory, and each pod uses less than 64Mi. Which does the kubelet evict first?
@@ -124,12 +124,12 @@ tasks:
         at: pods/default/equal
         because:
           en: A Guaranteed pod cannot use more than it requested, so it is among the last.
-          zh-CN: Guaranteed 的 Pod 用量不可能超过请求值，所以排在最后。
+          zh-CN: Guaranteed 类 Pod 的用量不可能超过请求值，所以排在最后。
       - text: '`request-only`'
         at: pods/default/request-only
         because:
           en: It is still within its request. Pods above their requests go first.
-          zh-CN: 它还没有超出请求值。先被驱逐的是用量超出请求值的 Pod。
+          zh-CN: 它的用量还没有超出请求值。先被驱逐的是用量超出请求值的 Pod。
       - text: '`no-numbers`'
         at: pods/default/no-numbers
         because:
@@ -152,7 +152,7 @@ tasks:
 
   - ask:
       en: '`busy.yaml` tries to use two whole CPUs. Give it a CPU limit of `500m`, half a CPU, and apply it. Wait until `kubectl top pod busy` shows what it gets: at first it says NotFound, because the pod has not been measured yet.'
-      zh-CN: '`busy.yaml` 想用满两个 CPU。把它的 CPU 限制设为 `500m`（半个 CPU）并应用，等 `kubectl top pod busy` 显示出实际用量。刚开始还没有采集到数据，命令会报 NotFound。'
+      zh-CN: '`busy.yaml` 会试图用满两个 CPU。把它的 CPU 限制设为 `500m`（半个 CPU）并应用，等 `kubectl top pod busy` 显示出实际用量。刚开始还没有采集到数据，命令会报 NotFound。'
     hints:
       - text:
           en: '`limits` is written like `requests` above it: `limits: { cpu: 500m }`'
@@ -175,22 +175,22 @@ tasks:
       replace: [{ from: 'limits: {}', to: 'limits: { cpu: 500m }' }]
     learned:
       en: It gets more than its request, because the node has CPU to spare, but no more than its limit. The kernel slows the process down.
-      zh-CN: 节点有空闲的 CPU，所以它的用量可以超过请求值，但不会超过限制值：内核会让进程慢下来。
+      zh-CN: 节点有空闲的 CPU，所以容器的用量可以超过请求值，但不会超过限制值：内核会让进程慢下来。
 
   - ask:
       en: '`hungry.yaml` needs 200 MB of memory, under a limit of 100Mi. Apply it, and watch its container.'
-      zh-CN: '`hungry.yaml` 需要 200 MB 内存，而内存限制是 100Mi。应用它，观察它的容器。'
+      zh-CN: '`hungry.yaml` 需要 200 MB 内存，而内存限制是 100Mi。应用这个文件，观察容器的状态。'
     predict:
       - ask:
           en: You are about to start a program that needs 200 MB of memory, under a limit of 100Mi. The node has gigabytes free. What will happen to it?
-          zh-CN: 接下来你要启动一个需要 200 MB 内存的程序，内存限制却是 100Mi。节点还有好几个 GB 的空闲内存。它会怎样？
+          zh-CN: 接下来你要启动一个需要 200 MB 内存的程序，内存限制却是 100Mi。节点还有好几个 GB 的空闲内存。这个程序会怎样？
         options:
           - text:
               en: It runs, but more slowly
               zh-CN: 照常运行，只是变慢
             because:
               en: That is how a CPU limit works. A process can wait for CPU time, but it cannot do without memory that it uses.
-              zh-CN: CPU 限制才是这样。CPU 时间可以等，正在用的内存却少不得。
+              zh-CN: CPU 限制才是这样。CPU 不够可以等，内存不够却没法等。
           - text:
               en: It is killed and restarted
               zh-CN: 被杀死，然后重启
@@ -230,13 +230,13 @@ tasks:
     hints:
       - text:
           en: The limit must be above what the program needs, with some room to spare.
-          zh-CN: 限制值要高于程序的需要，还得留些余量。
+          zh-CN: 限制值要高于程序所需的内存，还得留些余量。
       - text:
           en: Raise the limit in `hungry.yaml` to `300Mi`, and apply it again.
           zh-CN: 把 `hungry.yaml` 里的内存限制提高到 `300Mi`，再应用一次。
     wanted:
       en: A ready pod of `hungry`, with a memory limit that covers what it needs.
-      zh-CN: '`hungry` 的 Pod 已就绪，内存限制值够它使用。'
+      zh-CN: '`hungry` 的 Pod 已就绪，且内存限制值足够大。'
     goal:
       - objects:
           kind: pods
@@ -264,5 +264,5 @@ debrief:
   zh-CN: 资源请求在节点上预留资源，用量超出请求值的 Pod 会先被驱逐。容器达到 CPU 限制会被限流，达到内存限制则会被杀死。
 ability:
   en: Set requests and limits, and say what happens at each.
-  zh-CN: 设置资源请求和资源限制，并说出超过它们会怎样。
+  zh-CN: 设置资源请求和资源限制，并说出用量超出后会怎样。
 docs: /docs/concepts/configuration/manage-resources-containers/

@@ -70,11 +70,11 @@ tasks:
       replace: [{ from: 'nginx:1.27', to: 'nginx:1.28' }]
     learned:
       en: 'A changed template gets its own ReplicaSet, which grew while the old one shrank. A failed visit, shown in red, met a pod that was starting or stopping; the next lesson is about that. `open http://172.18.0.2:30080`'
-      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新的逐步扩容，旧的逐步缩容。如果有请求失败（标红），那是碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
+      zh-CN: '模板一变，Deployment 就为它新建一个 ReplicaSet。如图表所示，新 ReplicaSet 逐步扩容，旧的逐步缩容。如果有请求失败（标红），那是碰上了正在启动或停止的 Pod，下一课会讲这个问题。`open http://172.18.0.2:30080`'
 
   - ask:
       en: 'Now make a typo: use a version that does not exist, such as `nginx:1.82`, and apply it. Wait until a new pod shows **ImagePullBackOff**: its node could not download the image, and will try again later.'
-      zh-CN: 现在故意写一个不存在的镜像，比如 `nginx:1.82`，再应用。等到有新 Pod 显示 **ImagePullBackOff**，意思是节点下载不到镜像，过一会儿再试。
+      zh-CN: 现在故意写一个不存在的镜像，比如 `nginx:1.82`，再应用。等到有新 Pod 显示 **ImagePullBackOff**。这个状态表示节点拉取不到镜像，稍后会重试。
     predict:
       - ask:
           en: 'You will apply a typo: `nginx:1.82`, an image that does not exist. A quarter of an hour later, how many of the four working pods are running?'
@@ -85,7 +85,7 @@ tasks:
               zh-CN: 一个不剩：全被替换了
             because:
               en: The Deployment counts available pods, not created ones. A pod without an image never becomes available.
-              zh-CN: Deployment 数的是可用的 Pod，而不是已创建的 Pod。拉不到镜像的 Pod 永远不会变为可用。
+              zh-CN: Deployment 统计的是可用的 Pod，而不是已创建的 Pod。拉不到镜像的 Pod 永远不会变为可用。
           - text:
               en: 'Three: the rollout is stuck halfway'
               zh-CN: 三个：更新卡在了半路上
@@ -130,7 +130,7 @@ tasks:
     solution: *typo
     learned:
       en: 'The rollout is stuck. `maxSurge` and `maxUnavailable` both default to 25%: with four replicas, that allows five pods at most, and leaves three old ones serving.'
-      zh-CN: 更新卡住了。`maxSurge` 和 `maxUnavailable` 默认都是 25%：对四个副本来说，就是 Pod 最多五个，并且留下三个旧的继续服务。
+      zh-CN: 更新卡住了。`maxSurge` 和 `maxUnavailable` 默认都是 25%：对四个副本来说，就是 Pod 最多五个，并且保留三个旧 Pod 继续提供服务。
 
   - ask:
       en: Roll `web` back to a version that worked, without touching the file. The command is `$ kubectl rollout undo`, followed by the object’s kind and name.
@@ -166,11 +166,11 @@ tasks:
       run: kubectl rollout undo deployment web
     learned:
       en: A rollback is an ordinary rollout to an older template. That is why old ReplicaSets are kept, scaled to zero. It changes the cluster, but not your file.
-      zh-CN: 回滚也是一次普通的更新，只是用回旧模板。每次更新后被换下的 ReplicaSet 只缩容到零而不删除，就是为了能够回滚。回滚改的是集群里的对象，不是你的文件。
+      zh-CN: 回滚也是一次普通的更新，只是换回了旧模板。每次更新后被换下的 ReplicaSet 只缩容到零而不删除，就是为了能够回滚。回滚改的是集群里的对象，不是你的文件。
 
   - ask:
       en: 'A rollback does not correct the file, so `nginx:1.82` may be applied again. Make that harmless: under `spec`, set `strategy.rollingUpdate.maxUnavailable` so that all four old pods stay. Apply it, with that typo.'
-      zh-CN: 回滚不会改正文件，`nginx:1.82` 还可能再被应用一次。想办法让这种错误不影响服务：在 `spec` 下设置 `strategy.rollingUpdate.maxUnavailable`，使四个旧 Pod 全部保留。然后带着这个写错的镜像应用文件。
+      zh-CN: 回滚不会改正文件，`nginx:1.82` 还可能再被应用一次。想办法让这种错误不影响服务：在 `spec` 下设置 `strategy.rollingUpdate.maxUnavailable`，使四个旧 Pod 全部保留。然后保留写错的镜像，应用文件。
     hints:
       - text:
           en: The field says how many of the four pods may be missing during a rollout.
@@ -182,7 +182,7 @@ tasks:
             where: { spec.strategy.rollingUpdate.maxUnavailable: &none { matches: '^(?:0|1?\d%|2[0-4]%)$' }, status.readyReplicas: 0 }
         text:
           en: Your `maxUnavailable` is right now, but an earlier apply has already removed the old pods. Bring them back with `$ kubectl rollout undo deployment web`, and then apply the file again.
-          zh-CN: 现在的 `maxUnavailable` 写对了，但旧 Pod 在之前应用时已经被撤光了。请先用 `$ kubectl rollout undo deployment web` 把它们恢复，再应用一次文件。
+          zh-CN: 现在的 `maxUnavailable` 写对了，但旧 Pod 在之前应用时已经被撤光了。请先用 `$ kubectl rollout undo deployment web` 恢复旧 Pod，再应用一次文件。
       - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.82' } } } }
         text:
           en: To see the effect, the file must say `nginx:1.82` when you apply it.
@@ -192,7 +192,7 @@ tasks:
           zh-CN: '在 `replicas` 下面加一行 `strategy: {rollingUpdate: {maxUnavailable: 0}}`，与它对齐。'
     wanted:
       en: '`nginx:1.82` applied, with a `maxUnavailable` that keeps all four old pods.'
-      zh-CN: 已应用 `nginx:1.82`，且 `maxUnavailable` 能保住全部四个旧 Pod。
+      zh-CN: 已应用 `nginx:1.82`，且 `maxUnavailable` 能让四个旧 Pod 全部保留。
     goal:
       objects:
         kind: deployment

@@ -93,18 +93,18 @@ tasks:
       apply: report.yaml
     learned:
       en: The pod stays Pending, because no node has enough CPU for it. The scheduler records why in the pod’s status and waits for something to change.
-      zh-CN: Pod 停在 Pending：没有哪个节点的 CPU 够它用。调度器把原因写进了 Pod 的状态，等情况有变再试。
+      zh-CN: Pod 一直处于 Pending，因为所有节点的 CPU 都不够。调度器把原因写进了 Pod 的状态，等情况有变再试。
 
   - ask:
       en: 'Look at the decision itself: click the pending pod in the scheduler’s box, then “Scheduling” in the panel that opens.'
-      zh-CN: 看看这次决策本身：点击调度器方框里等待的 Pod，再点随后打开的面板里的“调度”。
+      zh-CN: 看看这次调度决策：点击调度器方框里等待的 Pod，再在打开的面板中点击“调度”。
     look: decision
     hint:
       en: The pod is the small card with a ring. On a computer, “Scheduling” above it leads there, too.
       zh-CN: Pod 就是那张带圆环的小卡片。在电脑上，也可以点击它上方的“调度视图”。
     learned:
       en: Each card is a node. One that cannot take the pod names the filter that rejected it, and one rejection is enough. “Details” goes through the decision in full.
-      zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点上写着它没通过哪项过滤，只要有一项不通过，节点就出局。“详情”里有完整的决策过程。
+      zh-CN: 每张卡片是一个节点。放不下这个 Pod 的节点会标出未通过的过滤条件，只要有一项不通过，节点就会被排除。“详情”里有完整的决策过程。
 
   - ask:
       en: The report does not need so much. Make it request 2 CPUs in `report.yaml`, and apply it again.
@@ -113,7 +113,7 @@ tasks:
     predict:
       - ask:
           en: You are about to lower the report’s request to 2 CPUs, which fits on every node. Which node will get it?
-          zh-CN: 接下来你要把报表的 CPU 请求降到 2，这样每个节点都放得下。它会被调度到哪个节点？
+          zh-CN: 接下来你要把报表程序的 CPU 请求降到 2，这样每个节点都放得下。这个 Pod 会被调度到哪个节点？
         options:
           - text:
               en: 'node-1: 1.5 CPUs requested, none in use'
@@ -129,7 +129,7 @@ tasks:
             right: true
             because:
               en: It is the busiest node, but the scheduler never checks that. It adds up requests.
-              zh-CN: 它是最忙的节点，但调度器从不看这一点，只把资源请求加起来。
+              zh-CN: 它是最忙的节点，但调度器从不看这一点，只看资源请求的总和。
           - text:
               en: 'node-3: 1 CPU requested, none in use'
               zh-CN: node-3：已请求 1 个 CPU，实际空闲
@@ -162,11 +162,11 @@ tasks:
     solution: *lower
     learned:
       en: You changed the template, so the Deployment replaced the pod. Every node passed the filters, and the one with the least CPU requested got the highest score.
-      zh-CN: 你改了模板，于是 Deployment 换了一个新 Pod。三个节点都通过了过滤，已请求的 CPU 最少的那个得分最高。
+      zh-CN: 你改了模板，于是 Deployment 换了一个新 Pod。三个节点都通过了过滤，已请求的 CPU 最少的节点得分最高。
 
   - ask:
       en: 'The cluster has 12 CPUs. Ask for four pods, which also works without the file: `$ kubectl scale deployment report --replicas=4`. Enter how many of them get a node.'
-      zh-CN: 集群一共有 12 个 CPU。扩容到四个 Pod，不改文件也能做到：`$ kubectl scale deployment report --replicas=4`。填入其中有几个分到了节点。
+      zh-CN: 集群一共有 12 个 CPU。不改文件，直接扩容到四个 Pod：`$ kubectl scale deployment report --replicas=4`。填入分到节点的 Pod 个数。
     view: { name: cluster, layers: [requests] }
     hints:
       - when: [answer: { is: 4 }, objects: { kind: deployment, name: report, where: { spec.replicas: 4 } }]
@@ -182,7 +182,7 @@ tasks:
           zh-CN: 在 `$ kubectl get pods -o wide` 的输出里，数一数已分到节点的 `report` Pod。
     wanted:
       en: Four replicas of `report`, and in the answer box how many of them have a node.
-      zh-CN: '`report` 有四个副本，并在答案框里填入分到节点的个数。'
+      zh-CN: '`report` 扩到四个副本后，在答案框里填入分到节点的 Pod 个数。'
     steps:
       - text:
           en: Scale `report` to four
@@ -204,7 +204,7 @@ tasks:
           - run: kubectl scale deployment report --replicas=4
     learned:
       en: The cluster has more than 2 CPUs left in all, but no single node has. A pod must fit on one node, so the fourth stays Pending.
-      zh-CN: 整个集群剩下的 CPU 不止 2 个，但没有哪个节点单独剩这么多。一个 Pod 必须完整地放进一个节点，所以第四个停在 Pending。
+      zh-CN: 整个集群剩下的 CPU 不止 2 个，但没有哪个节点单独剩这么多。一个 Pod 必须完整地放进一个节点，所以第四个 Pod 停在 Pending。
 
 debrief:
   en: The scheduler rules out the nodes on which a pod does not fit, and scores the rest. It counts what pods request, not what they use.

@@ -30,11 +30,11 @@ tasks:
           - not: &detached { ran: { command: 'docker (container )?(run.* (-[it]*d[it]*|--detach)\b|start)', exitCode: 0 } }
         text:
           en: Without `-d`, the container holds the terminal. Press Ctrl+C, remove it with `$ docker rm -f web`, and run the command with `-d`.
-          zh-CN: 没有 `-d`，容器会一直占着终端。按 Ctrl+C，用 `$ docker rm -f web` 删掉它，再带上 `-d` 重新运行。
+          zh-CN: 没有 `-d`，容器会一直占着终端。按 Ctrl+C，用 `$ docker rm -f web` 删掉容器，再带上 `-d` 重新运行。
       - when: { output: { of: docker inspect web, exitCode: 0 } }
         text:
           en: A container `web` exists, but it is not running, or has other options. Remove it with `$ docker rm -f web`, and run the command again.
-          zh-CN: 容器 `web` 已经存在，但它没在运行，或者选项不对。先用 `$ docker rm -f web` 删掉它，再重新运行。
+          zh-CN: 容器 `web` 已经存在，但没在运行，或者选项不对。先用 `$ docker rm -f web` 删掉它，再重新运行。
     wanted:
       en: A container `web` running in the background, with port 80 published as 8080 and `/srv/site` mounted.
       zh-CN: 容器 `web` 在后台运行，80 端口发布为 8080，并挂载了 `/srv/site`。
@@ -56,7 +56,7 @@ tasks:
 
   - ask:
       en: 'Copy a page in: `docker cp index.html web:/usr/share/nginx/html/index.html`. Then ask for it: `curl localhost:8080`'
-      zh-CN: 复制一个页面进去：`docker cp index.html web:/usr/share/nginx/html/index.html`。然后访问它：`curl localhost:8080`
+      zh-CN: 复制一个页面进去：`docker cp index.html web:/usr/share/nginx/html/index.html`。然后访问这个页面：`curl localhost:8080`
     wanted:
       en: The copied page, fetched with `curl`.
       zh-CN: 用 `curl` 访问复制进去的页面。
@@ -80,7 +80,7 @@ tasks:
       - run: curl localhost:8080
     learned:
       en: 'The file is in the machine’s folder, so it will outlive the container: `ssh node-1 ls /srv/site`'
-      zh-CN: 文件在这台机器的目录里，所以容器删除后它还在：`ssh node-1 ls /srv/site`
+      zh-CN: 文件在这台机器的目录里，所以删除容器后文件仍会保留：`ssh node-1 ls /srv/site`
 
   - ask:
       en: 'Start a second process inside the container: `docker exec web hostname`. In the same way, run `touch /note` there, which creates a file outside the mounted folder.'
@@ -94,7 +94,7 @@ tasks:
           zh-CN: 输入 `$ docker exec web touch /note`
     wanted:
       en: '`hostname` run in the container `web`, and a file `/note` there.'
-      zh-CN: 在容器 `web` 里运行过 `hostname`，并且其中有文件 `/note`。
+      zh-CN: 已在容器 `web` 里运行 `hostname`，且容器里有文件 `/note`。
     steps:
       - text:
           en: Run `hostname` in the container
@@ -114,7 +114,7 @@ tasks:
       - run: docker exec web touch /note
     learned:
       en: 'Such a command sees the container’s host name and files, not the machine’s. For a shell, add a terminal: `docker exec -it web sh`. Leave it with `exit`.'
-      zh-CN: 这样运行的命令看到的是容器的主机名和文件，而不是机器的。想打开 shell，要加上 `-it` 来分配终端：`docker exec -it web sh`，用 `exit` 退出。
+      zh-CN: 这样运行的命令看到的是容器的主机名和文件，而不是这台机器的。想打开 shell，要加上 `-it` 来分配终端：`docker exec -it web sh`，用 `exit` 退出。
 
   - ask:
       en: 'Stop the container: `docker stop web`'
@@ -122,7 +122,7 @@ tasks:
     predict:
       - ask:
           en: You put a page in the mounted folder, and `/note` outside it. You are about to stop the container. Which of the two files will it have when it starts again?
-          zh-CN: 你在挂载的目录里放了一个页面，又在目录之外创建了 `/note`。接下来你要停止这个容器。等它再次启动时，哪个文件还在？
+          zh-CN: 你在挂载的目录里放了一个页面，又在目录之外创建了 `/note`。接下来你要停止这个容器。容器再次启动后，哪个文件还在？
         options:
           - text:
               en: Both
@@ -142,7 +142,7 @@ tasks:
               zh-CN: 两个都不在了
             because:
               en: Only a new container begins with the bare image, and even that one could mount the folder again.
-              zh-CN: 只有新建的容器才从干净的镜像开始，而且它照样可以再挂载那个目录。
+              zh-CN: 只有新建的容器才从干净的镜像开始，而且新容器照样可以再挂载那个目录。
         experiment:
           actions:
             - run: docker stop web
@@ -161,11 +161,11 @@ tasks:
       run: docker stop web
     learned:
       en: Stopping ends only the container’s processes. `docker ps` no longer lists it, but `docker ps -a` does.
-      zh-CN: 停止只是结束了容器的进程。`docker ps` 不再列出它，但 `docker ps -a` 还能看到。
+      zh-CN: 停止只是结束了容器的进程。`docker ps` 不再列出这个容器，但用 `docker ps -a` 还能看到。
 
   - ask:
       en: 'Start it again: `docker start web`. Then run `ls /note /usr/share/nginx/html` inside it, to look for both files.'
-      zh-CN: 再次启动它：`docker start web`。然后在容器里运行 `ls /note /usr/share/nginx/html`，找找那两个文件。
+      zh-CN: 再次启动容器：`docker start web`。然后在容器里运行 `ls /note /usr/share/nginx/html`，找找那两个文件。
     hints:
       - text:
           en: Use `$ docker exec`, as you did to create the file.
@@ -237,8 +237,8 @@ tasks:
 
 debrief:
   en: A container runs as long as its main process does, and keeps its own files until it is removed. Use `-p` to reach it from outside, and `-v` for files that must outlive it.
-  zh-CN: 主进程运行多久，容器就运行多久；容器自己的文件则保留到它被删除为止。要从外面访问它就用 `-p`，要让文件不随它消失就用 `-v`。
+  zh-CN: 主进程运行多久，容器就运行多久；容器自己的文件则保留到它被删除为止。要从外部访问容器，用 `-p`；要让文件不随容器消失，用 `-v`。
 ability:
   en: Run a container with a port and a folder, and stop, start and enter it.
-  zh-CN: 运行带端口和挂载目录的容器，并停止、启动和进入它。
+  zh-CN: 运行容器时发布端口、挂载目录，并停止、启动和进入容器。
 docs: /docs/concepts/containers/

@@ -5,7 +5,7 @@ title:
   zh-CN: Secret
 about:
   en: Give a pod a password as a file and as a variable, and find out how well it is protected.
-  zh-CN: 把密码以文件和环境变量两种方式交给 Pod，再看看它是否真的安全。
+  zh-CN: 把密码以文件和环境变量两种方式交给 Pod，再看看密码是否真的安全。
 cluster:
   nodes: 1
 view:
@@ -41,7 +41,7 @@ setup:
 tasks:
   - ask:
       en: 'Pod `app` cannot start, because its Secret is missing. Create it: `kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`'
-      zh-CN: Pod `app` 无法启动，因为它需要的 Secret 不存在。创建它：`kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`
+      zh-CN: Pod `app` 无法启动，因为它需要的 Secret 不存在。请创建这个 Secret：`kubectl create secret generic db --from-literal=user=shop --from-literal=password=tulip`
     hints:
       - when:
           - objects: { kind: secret, name: db }
@@ -61,7 +61,7 @@ tasks:
       - actions: { run: kubectl create secret generic db --from-literal=user=shop }
     learned:
       en: The kubelet kept retrying, and started the pod once the Secret existed. The password is in neither the image nor the manifest.
-      zh-CN: kubelet 一直在重试，Secret 一出现就启动了 Pod。密码既不在镜像里，也不在清单里。
+      zh-CN: kubelet 一直在重试，所以 Secret 一创建，Pod 就启动了。密码既不在镜像里，也不在清单里。
 
   - ask:
       en: Look at both forms inside the pod `app`. Print the variable `DB_USER` with `printenv`, and the file `/etc/db/password` with `cat`.
@@ -99,7 +99,7 @@ tasks:
       - run: kubectl exec app -- cat /etc/db/password
     learned:
       en: Each key is a file, kept in the node’s memory. Files follow later changes to the Secret; variables are fixed when the container starts.
-      zh-CN: 每个键是一个文件，保存在节点的内存里。Secret 修改后文件会跟着更新，环境变量则在容器启动时就固定了。
+      zh-CN: 每个键对应一个文件，保存在节点的内存里。Secret 修改后文件会跟着更新，环境变量则在容器启动时就固定了。
 
   - ask:
       en: 'Read the Secret: `$ kubectl get secret mail -o yaml`. Decode its value with `$ echo VALUE | base64 -d`, and enter the password.'
@@ -127,7 +127,7 @@ tasks:
               zh-CN: 只有密码的长度
             because:
               en: '`describe` shows only the length, but that is a courtesy of kubectl. The API returns the value.'
-              zh-CN: '`describe` 确实只显示长度，但那只是 kubectl 替你遮了一下。API 返回的是完整的值。'
+              zh-CN: '`describe` 确实只显示长度，但那只是 kubectl 替你隐藏了内容。API 返回的是完整的值。'
         experiment:
           goal:
             output: { of: "kubectl get secret mail -o 'go-template={{base64decode .data.password}}'", equals: orchid }
@@ -151,11 +151,11 @@ tasks:
       run: kubectl get secret mail -o yaml
     learned:
       en: Whoever may read a Secret has the password. Permissions limit who that is, and encrypting Secrets in etcd is a separate setting.
-      zh-CN: 能读到 Secret 的人就能得到密码。谁能读由权限控制，在 etcd 里加密则需要另外配置。
+      zh-CN: 能读到 Secret 的人就能得到密码。谁能读取由权限决定；要在 etcd 里加密 Secret，则需要另外配置。
 
 debrief:
   en: A Secret keeps a password out of the image and the manifest, and reaches a pod as a file or a variable. It is only encoded, so its protection is who may read it.
-  zh-CN: Secret 让密码不必写进镜像和清单，再以文件或环境变量的形式交给 Pod。它只是做了编码，真正的保护在于限制谁能读它。
+  zh-CN: 有了 Secret，密码就不必写进镜像和清单，而是以文件或环境变量的形式交给 Pod。Secret 只做了编码，真正的保护要靠限制读取权限。
 ability:
   en: Give a pod a password with a Secret, and say who can read it.
   zh-CN: 用 Secret 把密码交给 Pod，并说出谁能读到它。

@@ -5,7 +5,7 @@ title:
   zh-CN: SecurityContext
 about:
   en: Take root and the writable file system away from a web server, and keep it running.
-  zh-CN: 收回 Web 服务器的 root 权限和可写文件系统，同时让它照常运行。
+  zh-CN: 收回 Web 服务器的 root 权限和文件系统写权限，同时让它照常运行。
 cluster:
   nodes: 1
 view: node
@@ -70,7 +70,7 @@ tasks:
 
   - ask:
       en: Make the container in `web.yaml` run as user 1000. Apply it, and watch the new pod.
-      zh-CN: 修改 `web.yaml`，让容器以 1000 号用户运行。应用它，观察新的 Pod。
+      zh-CN: 修改 `web.yaml`，让容器以 1000 号用户运行。应用文件，观察新的 Pod。
     predict:
       - ask:
           en: You are about to run the same nginx image as user 1000 instead of root. What will nginx do?
@@ -94,7 +94,7 @@ tasks:
               zh-CN: 没有这个用户，无法启动
             because:
               en: The kernel needs only a number, so the user need not exist in the image. nginx did start, and then failed.
-              zh-CN: 内核只认编号，镜像里不必有这个用户。nginx 确实启动了，之后才出错。
+              zh-CN: 内核只认用户编号，镜像里不必有这个用户。nginx 确实启动了，之后才出错。
         experiment:
           actions: &user
             apply: web.yaml
@@ -122,7 +122,7 @@ tasks:
 
   - ask:
       en: Keep the user, and switch to an image that is built for it, such as `nginxinc/nginx-unprivileged:1.27`.
-      zh-CN: 保留这个用户，换用专为非 root 构建的镜像，比如 `nginxinc/nginx-unprivileged:1.27`。
+      zh-CN: 保留这个用户，换用专为非 root 用户构建的镜像，比如 `nginxinc/nginx-unprivileged:1.27`。
     hints:
       - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].securityContext.runAsUser': { exists: true, equals: 0 } } } }
         text:
@@ -153,7 +153,7 @@ tasks:
         - { from: 'image: nginx', to: 'image: nginxinc/nginx-unprivileged' }
     learned:
       en: The unprivileged image listens on port 8080 and writes only to `/tmp`, where every user may write.
-      zh-CN: 非特权版的镜像监听 8080 端口，而且只往 `/tmp` 里写文件，那里任何用户都可以写。
+      zh-CN: 非特权版的镜像监听 8080 端口，而且只往 `/tmp` 里写文件，这个目录任何用户都可写。
 
   - ask:
       en: 'Now set `readOnlyRootFilesystem: true`, and get nginx running again.'
@@ -165,10 +165,10 @@ tasks:
       - when: { objects: { kind: deployment, name: web, where: { 'spec.template.spec.containers[0].volumeMounts[*].mountPath': { exists: true, not: /tmp } } } }
         text:
           en: The volume is not mounted where nginx writes. This image writes to `/tmp`, so that must be the `mountPath`.
-          zh-CN: 卷没有挂载到 nginx 要写入的位置。这个镜像写的是 `/tmp`，所以 `mountPath` 应当是它。
+          zh-CN: 卷没有挂载到 nginx 要写入的位置。这个镜像要写入 `/tmp`，所以 `mountPath` 应设为这个路径。
       - text:
           en: 'A volume stays writable. Mount the spare one there: `volumeMounts: [{name: scratch, mountPath: /tmp}]`'
-          zh-CN: '卷仍然是可写的。把备用的卷挂载到那里：`volumeMounts: [{name: scratch, mountPath: /tmp}]`'
+          zh-CN: '卷仍然是可写的。把备用的卷挂载到要写入的目录：`volumeMounts: [{name: scratch, mountPath: /tmp}]`'
     wanted:
       en: 'A ready nginx with `readOnlyRootFilesystem: true`.'
       zh-CN: '带 `readOnlyRootFilesystem: true` 的 nginx 已就绪。'
@@ -190,12 +190,12 @@ tasks:
         - { from: 'volumeMounts: []', to: 'volumeMounts: [{name: scratch, mountPath: /tmp}]' }
     learned:
       en: 'Only the volume is writable. Try `kubectl exec deploy/web -- touch /usr/share/nginx/html/x`: it fails with “Read-only file system”, as it would even for root.'
-      zh-CN: 现在只有这个卷可写。试试 `kubectl exec deploy/web -- touch /usr/share/nginx/html/x`：它会报错“Read-only file system”，即使是 root 也一样。
+      zh-CN: 现在只有这个卷可写。试试 `kubectl exec deploy/web -- touch /usr/share/nginx/html/x`，命令会报错“Read-only file system”，即使是 root 也一样。
 
 debrief:
   en: A `securityContext` limits what a container may do, such as being root or changing its own files. The image must be built for that, and needs a volume wherever it still writes.
-  zh-CN: '`securityContext` 限制容器能做的事，比如以 root 运行、改动自己的文件。镜像本身要支持这些限制，仍需写入的地方则要挂载卷。'
+  zh-CN: '`securityContext` 限制容器能做的事，比如以 root 运行、改动自己的文件。镜像本身要支持这些限制，仍需写入的目录则要挂载卷。'
 ability:
   en: Run a container without root and without a writable file system.
-  zh-CN: 让容器以非 root 用户和只读文件系统运行。
+  zh-CN: 让容器以非 root 用户运行，并使用只读文件系统。
 docs: /docs/tasks/configure-pod-container/security-context/

@@ -73,7 +73,7 @@ tasks:
       run: kubectl exec monitor -- ls /var/run/secrets/kubernetes.io/serviceaccount
     learned:
       en: The program sends `token` with each API request. It expires and the kubelet renews it; before 1.24, each account had a permanent token in a Secret.
-      zh-CN: 程序每次请求 API 都会带上 `token`。它会过期，由 kubelet 续期；在 1.24 之前，每个账号都有一个存放在 Secret 里的永久令牌。
+      zh-CN: 程序每次请求 API 都会带上 `token`。这个令牌会过期，由 kubelet 续期；在 1.24 之前，每个账号都有一个存放在 Secret 里的永久令牌。
 
   - ask:
       en: 'The program must list nodes. Nodes are in no namespace, so define a ClusterRole: `kubectl create clusterrole node-reader --verb=list --resource=nodes`'
@@ -85,7 +85,7 @@ tasks:
           - not: &rule { objects: { kind: clusterrole, name: node-reader, where: { 'rules[*].verbs[*]': list, 'rules[*].resources[*]': nodes } } }
         text:
           en: '`node-reader` has no rule with `list` on `nodes`. Delete it, and type `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
-          zh-CN: '`node-reader` 里没有对 `nodes` 执行 `list` 的规则。先删除它，再输入 `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
+          zh-CN: '`node-reader` 里没有对 `nodes` 执行 `list` 的规则。先删除这个角色，再输入 `$ kubectl create clusterrole node-reader --verb=list --resource=nodes`'
     wanted:
       en: A ClusterRole named `node-reader` that allows `list` on `nodes`.
       zh-CN: 名为 `node-reader` 的 ClusterRole 允许对 `nodes` 执行 `list`。
@@ -94,7 +94,7 @@ tasks:
       run: kubectl create clusterrole node-reader --verb=list --resource=nodes
     learned:
       en: A ClusterRole belongs to no namespace. Like a Role, it does nothing until it is bound to somebody.
-      zh-CN: ClusterRole 不属于任何命名空间。和 Role 一样，绑定给某个身份之后它才起作用。
+      zh-CN: ClusterRole 不属于任何命名空间。和 Role 一样，绑定给某个身份之后才起作用。
 
   - ask:
       en: Create a RoleBinding that gives the ClusterRole `node-reader` to the service account `default:monitor`. Then list the nodes with `--as=system:serviceaccount:default:monitor`.
@@ -167,7 +167,7 @@ tasks:
     solution: *bind
     learned:
       en: A RoleBinding applies only inside its namespace. Nodes are in none, so it cannot grant access to them.
-      zh-CN: RoleBinding 只在它所在的命名空间内有效。节点不属于任何命名空间，所以无法靠它授予节点的访问权限。
+      zh-CN: RoleBinding 只在它所在的命名空间内有效。节点不属于任何命名空间，所以无法用 RoleBinding 授予节点的访问权限。
 
   - ask:
       en: Give `node-reader` to `default:monitor` for the whole cluster, with a ClusterRoleBinding.

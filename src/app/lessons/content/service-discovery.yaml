@@ -86,11 +86,11 @@ setup:
 tasks:
   - ask:
       en: The pod `early` started before the Service `web` existed. Run `env` in it, and look for variables that start with WEB.
-      zh-CN: Pod `early` 在 Service `web` 创建之前就启动了。在它里面运行 `env`，找找以 WEB 开头的变量。
+      zh-CN: Pod `early` 在 Service `web` 创建之前就启动了。在这个 Pod 里运行 `env`，找找以 WEB 开头的变量。
     predict:
       - ask:
           en: Kubernetes gives containers the addresses of Services in environment variables. The pod `early` was already running when the Service `web` was created. When does it get variables for `web`?
-          zh-CN: Kubernetes 会通过环境变量把 Service 的地址告诉容器。创建 Service `web` 时，Pod `early` 已经在运行了。它什么时候能得到 `web` 的变量？
+          zh-CN: Kubernetes 会通过环境变量把 Service 的地址告诉容器。创建 Service `web` 时，Pod `early` 已经在运行了。这个 Pod 什么时候能得到 `web` 的变量？
         options:
           - text:
               en: Only when it restarts
@@ -156,7 +156,7 @@ tasks:
       - when: { answer: { is: [WEB_PORT, WEB_PORT_80_TCP, WEB_SERVICE_PORT] } }
         text:
           en: That variable holds a port, or more than the address.
-          zh-CN: 这个变量里是端口，或者除了地址还有别的内容。
+          zh-CN: 这个变量的值是端口，或者除了地址还含有别的内容。
       - when: { answer: { from: "kubectl get service web -o 'jsonpath={.spec.clusterIP}'" } }
         text:
           en: That is the address. Enter the name of the variable, which comes before the `=`.
@@ -192,7 +192,7 @@ tasks:
 
   - ask:
       en: DNS is asked at each request, so the order does not matter. From the pod `early`, call `web` by name.
-      zh-CN: DNS 在每次请求时才查询，所以与先后顺序无关。从 Pod `early` 用名字访问 `web`。
+      zh-CN: DNS 在每次请求时才查询，所以与先后顺序无关。请在 Pod `early` 里按名字访问 `web`。
     hints:
       - text:
           en: Run `wget` inside `early`.
@@ -202,7 +202,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec early -- wget -qO- -T 3 web`
     wanted:
       en: A `wget` from `early` to `web` that gets an answer.
-      zh-CN: 从 `early` 用 `wget` 访问 `web` 并得到响应。
+      zh-CN: 在 `early` 里用 `wget` 访问 `web` 并得到响应。
     goal:
       - ran: { command: exec.*early, output: { contains: Hello } }
       - ran: { command: 'wget.*\bweb\b', output: { contains: Hello } }
@@ -218,7 +218,7 @@ tasks:
 
   - ask:
       en: The pod `guest` is in the namespace `team`, and `web` is in `default`. `$ kubectl exec guest -n team -- wget -qO- -T 3 web` fails. Find a name that works from there.
-      zh-CN: Pod `guest` 在命名空间 `team` 里，而 `web` 在 `default` 里。`$ kubectl exec guest -n team -- wget -qO- -T 3 web` 会失败。找一个在那里也能用的名字。
+      zh-CN: Pod `guest` 在命名空间 `team` 里，而 `web` 在 `default` 里。`$ kubectl exec guest -n team -- wget -qO- -T 3 web` 会失败。请找一个跨命名空间也能用的名字。
     hints:
       - text:
           en: Hop 1, below the path, lists the names that were tried. Add the Service’s namespace after a dot.
@@ -228,7 +228,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec guest -n team -- wget -qO- -T 3 web.default`
     wanted:
       en: A `wget` from `guest` that reaches `web` by a name, not by its address.
-      zh-CN: 从 `guest` 用 `wget` 按名字（不是地址）访问到 `web`。
+      zh-CN: 在 `guest` 里用 `wget` 按名字（不是地址）成功访问 `web`。
     goal:
       - ran: { command: exec.*guest, output: { contains: Hello } }
       - ran: { command: 'wget.*web\.default', output: { contains: Hello } }
@@ -236,7 +236,7 @@ tasks:
       run: kubectl exec guest -n team -- wget -qO- -T 3 web.default
     learned:
       en: A short name means a Service in the pod’s own namespace. `web.default` is found with the second search domain, svc.cluster.local.
-      zh-CN: 短名字指的是 Pod 自己命名空间里的 Service。`web.default` 是加上第二个搜索域 svc.cluster.local 后找到的。
+      zh-CN: 短名字指的是 Pod 所在命名空间里的 Service。`web.default` 是加上第二个搜索域 svc.cluster.local 后找到的。
 
 debrief:
   en: Environment variables name only the Services that existed when the container started, so prefer DNS. Use the Service’s name inside its namespace, and `NAME.NAMESPACE` from any other.

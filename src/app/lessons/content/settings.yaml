@@ -4,7 +4,7 @@ title:
   zh-CN: 会变的配置
 about:
   en: A ConfigMap reaches a container in two ways. Change it, and see what arrives.
-  zh-CN: ConfigMap 有两种方式传入容器。改一改它，看看容器收到了什么。
+  zh-CN: ConfigMap 有两种方式传入容器。修改 ConfigMap，看看容器收到了什么。
 cluster:
   nodes: 2
 view:
@@ -78,7 +78,7 @@ files:
 tasks:
   - ask:
       en: 'The container in `painter.yaml` reads a colour in two ways: from an environment variable and from a file. Apply it.'
-      zh-CN: '`painter.yaml` 里的容器用两种方式读取颜色：环境变量和文件。应用它。'
+      zh-CN: '`painter.yaml` 里的容器用两种方式读取颜色：环境变量和文件。请应用这个文件。'
     wanted:
       en: A running `painter` that logs `variable blue, file blue`.
       zh-CN: '`painter` 在运行，日志是 `variable blue, file blue`。'
@@ -92,7 +92,7 @@ tasks:
       apply: painter.yaml
     learned:
       en: 'Open its page: `open http://172.18.0.2:30080`. Both lines are blue. `env` takes the variable from the ConfigMap, and a volume shows each of its keys as a file.'
-      zh-CN: '打开它的页面：`open http://172.18.0.2:30080`。两行字都是蓝色的。`env` 从 ConfigMap 取得变量，卷则把它的每个键呈现为一个文件。'
+      zh-CN: '打开它的页面：`open http://172.18.0.2:30080`。两行字都是蓝色的。`env` 从 ConfigMap 取得变量，卷则把 ConfigMap 的每个键呈现为一个文件。'
 
   - ask:
       en: Change the colour in the ConfigMap to `green`, and apply the file. A minute or so then passes.
@@ -114,7 +114,7 @@ tasks:
               zh-CN: 文件和环境变量都会变
             because:
               en: That would take a new container, and changing a ConfigMap restarts nothing.
-              zh-CN: 环境变量要换了新容器才会变，而修改 ConfigMap 不会触发任何重启。
+              zh-CN: 环境变量要在换了新容器之后才会变，而修改 ConfigMap 不会触发任何重启。
           - text:
               en: Neither, until a restart
               zh-CN: 重启之前都不会变
@@ -139,7 +139,7 @@ tasks:
           zh-CN: 'ConfigMap 在 `painter.yaml` 的开头。把 `data` 下的值改成 `color: green`，再点击**应用**。'
     wanted:
       en: The ConfigMap changed to `green`, while the container that started with blue keeps running.
-      zh-CN: ConfigMap 改成 `green`，而启动时读到 blue 的那个容器仍在运行。
+      zh-CN: ConfigMap 的值已改成 `green`，而启动时读到 blue 的那个容器仍在运行。
     clues:
       objects: { kind: configmap, name: settings, where: { data.color: green } }
     goal:
@@ -179,7 +179,7 @@ tasks:
       - run: kubectl delete pods -l app=painter
     learned:
       en: 'Only a new container gets a new variable. After `kubectl rollout restart deployment painter`, it reads the ConfigMap again. If you wrote `green` into the Deployment instead, the variable no longer follows the ConfigMap.'
-      zh-CN: 只有新容器才能得到新的环境变量。用 `kubectl rollout restart deployment painter` 更换 Pod，它就会重新读取 ConfigMap。如果你是把 `green` 直接写进了 Deployment，这个值就写死了，不再跟随 ConfigMap。
+      zh-CN: 只有新容器才能得到新的环境变量。用 `kubectl rollout restart deployment painter` 更换 Pod，新容器就会重新读取 ConfigMap。如果你是把 `green` 直接写进了 Deployment，这个值就写死了，不再跟随 ConfigMap。
 
 debrief:
   en: A ConfigMap keeps settings out of the image, and reaches a container as variables or as files. Mounted files follow a change after a while, but variables need a new container.

@@ -63,7 +63,7 @@ files:
 tasks:
   - ask:
       en: Apply `shop.yaml`, and watch the order in which its three containers start.
-      zh-CN: 应用 `shop.yaml`，观察它的三个容器按什么顺序启动。
+      zh-CN: 应用 `shop.yaml`，观察其中三个容器按什么顺序启动。
     view: { name: cluster, layers: [inside] }
     wanted:
       en: A pod `shop` that is ready.
@@ -106,7 +106,7 @@ tasks:
           - run: kubectl exec shop -- curl -s localhost
     learned:
       en: 'The sidecar reached nginx as `localhost`. Volumes carry the rest: `prepare` wrote the page, and `kubectl logs shop -c log-reader` shows the line that nginx wrote.'
-      zh-CN: 边车容器通过 `localhost` 访问到了 nginx。文件则通过卷共享：页面是 `prepare` 写的，`kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。
+      zh-CN: 边车容器通过 `localhost` 访问到了 nginx。文件则通过卷共享：页面是 `prepare` 写的，而用 `kubectl logs shop -c log-reader` 能看到 nginx 写下的那行日志。
 
   - ask:
       en: Apply `twins.yaml`, and wait until one of its containers restarts. Then read the log of that container.
@@ -169,11 +169,11 @@ tasks:
     nodeDetails: [veth]
     learned:
       en: The log of `second` says `Address already in use`. A pod has one address and one set of ports, which is also why `localhost` worked.
-      zh-CN: 容器 `second` 的日志里写着 `Address already in use`。一个 Pod 只有一个地址和一套端口，刚才 `localhost` 能通也是这个原因。
+      zh-CN: 容器 `second` 的日志里写着 `Address already in use`。一个 Pod 只有一个地址和一套端口，刚才 `localhost` 能访问通，也是这个原因。
 
   - ask:
       en: Delete the pod `twins`. Then give one of its containers a server that listens on another port, such as `redis:7`, and apply `twins.yaml` again.
-      zh-CN: 删除 Pod `twins`。然后给其中一个容器换一个监听其他端口的服务器，比如 `redis:7`，再应用一次 `twins.yaml`。
+      zh-CN: 删除 Pod `twins`。然后把其中一个容器换成监听其他端口的服务器，比如 `redis:7`，再应用一次 `twins.yaml`。
     hints:
       - when: { objects: { kind: pod, name: twins, where: { 'status.containerStatuses[name=second].restartCount': { min: 1 } } } }
         text:
@@ -182,7 +182,7 @@ tasks:
       - when: { objects: { kind: pod, name: twins, where: { 'spec.containers[1]': { exists: false } } } }
         text:
           en: This pod has only one container. Delete it, and apply the file with both, each with a different server.
-          zh-CN: 这个 Pod 只剩一个容器了。删除它，在文件里保留两个容器，各用一种服务器，再应用。
+          zh-CN: 这个 Pod 只剩一个容器了。请删除 Pod，在文件里保留两个容器，各用一种服务器，再应用。
       - text:
           en: 'Change the last line of `twins.yaml` to `image: redis:7`, and click **Apply**.'
           zh-CN: '把 `twins.yaml` 的最后一行改成 `image: redis:7`，再点击**应用**。'

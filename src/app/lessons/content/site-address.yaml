@@ -77,7 +77,7 @@ tasks:
   - title: { en: Let them back in, zh-CN: 让访客回来 }
     ask:
       en: node-2 could be next. Your visitors will switch only to an address that belongs to no node.
-      zh-CN: 下一个出故障的也许就是 node-2。新地址不依赖任何节点，访客才肯用。
+      zh-CN: 下一个出故障的也许就是 node-2。只有不依赖任何节点的地址，访客才肯用。
     wanted:
       en: Every visitor gets your page, while node-1 is off.
       zh-CN: node-1 仍然断电，但每位访客都能看到你的网页。
@@ -139,11 +139,11 @@ tasks:
       - actions: { run: kubectl delete service orders }
     learned:
       en: Its outside address is gone. Most Services should be like this.
-      zh-CN: 它的外部地址没有了。大多数 Service 都该是这样。
+      zh-CN: 现在没有外部地址了。大多数 Service 都该是这样。
 
 debrief:
   en: Visitors come through a load balancer. Everything else stays inside.
-  zh-CN: 访客经负载均衡器进来。其余 Service 不对外。
+  zh-CN: 访客经负载均衡器进来。其余 Service 不对外开放。
 ability:
   en: Choose the type of a Service.
   zh-CN: 为 Service 选择合适的类型。

@@ -28,7 +28,7 @@ tasks:
       zh-CN: 一句话还算不上网页
     ask:
       en: "A page needs a web server. Try nginx in Docker first. `-d` runs it in the background, and `-p` leads port 8080 to its port 80.\n\n`docker run -d --name try -p 8080:80 nginx:1.27`\n\nThen look: `open http://localhost:8080`"
-      zh-CN: "网页需要 Web 服务器。先在 Docker 里试试 nginx。`-d` 让它在后台运行，`-p` 把 8080 端口接到它的 80 端口。\n\n`docker run -d --name try -p 8080:80 nginx:1.27`\n\n然后看一看：`open http://localhost:8080`"
+      zh-CN: "网页需要 Web 服务器。先在 Docker 里试试 nginx。`-d` 让它在后台运行，`-p` 把 8080 端口映射到容器的 80 端口。\n\n`docker run -d --name try -p 8080:80 nginx:1.27`\n\n然后看一看：`open http://localhost:8080`"
     wanted:
       en: nginx answers on port 8080.
       zh-CN: nginx 在 8080 端口响应。
@@ -65,7 +65,7 @@ tasks:
       zh-CN: 换成你的页面
     ask:
       en: "Add a line of your own to `index.html`, such as `<p>Open late</p>`.\n\nCopy it in: `$ docker cp index.html try:/usr/share/nginx/html/`\n\nLook again: `open http://localhost:8080`"
-      zh-CN: "在 `index.html` 里随意加一行内容，比如 `<p>营业到深夜</p>`。\n\n复制进去：`$ docker cp index.html try:/usr/share/nginx/html/`\n\n再看一看：`open http://localhost:8080`"
+      zh-CN: "在 `index.html` 里随意加一行内容，比如 `<p>营业到深夜</p>`。\n\n把文件复制进容器：`$ docker cp index.html try:/usr/share/nginx/html/`\n\n再看一看：`open http://localhost:8080`"
     wanted:
       en: Port 8080 shows your page, with your new line.
       zh-CN: 8080 端口显示你的页面，其中有你新加的一行。
@@ -120,7 +120,7 @@ tasks:
               zh-CN: 你的新页面
             because:
               en: You copied it into one container, and not into the image.
-              zh-CN: 你只是把它复制进了一个容器，并没有放进镜像。
+              zh-CN: 你只是把页面复制进了一个容器，并没有放进镜像。
           - text:
               en: nginx’s welcome page
               zh-CN: nginx 的欢迎页
@@ -193,7 +193,7 @@ tasks:
           zh-CN: 新容器里只有镜像自带的文件。`index.html` 还在你的文件夹里。
       - text:
           en: Type `$ docker run -d --name try -p 8080:80 nginx:1.27` and then `$ docker cp index.html try:/usr/share/nginx/html/`
-          zh-CN: 先输入 `$ docker run -d --name try -p 8080:80 nginx:1.27` 再输入 `$ docker cp index.html try:/usr/share/nginx/html/`
+          zh-CN: 先输入 `$ docker run -d --name try -p 8080:80 nginx:1.27`，再输入 `$ docker cp index.html try:/usr/share/nginx/html/`
     solution: [*start, *copy]
     nearMisses:
       - actions: [*start]

@@ -34,7 +34,7 @@ tasks:
       - run: sleep 120
     wanted:
       en: Enter the port at which the liveness probe fails.
-      zh-CN: 填上存活探针访问不通的那个端口。
+      zh-CN: 填上存活探针无法连接的端口。
     hints:
       - when: { ran: { command: describe } }
         text:
@@ -53,7 +53,7 @@ tasks:
       run: kubectl events --types=Warning
     learned:
       en: Nothing listens there, so the kubelet keeps killing healthy containers.
-      zh-CN: 没有程序监听这个端口，kubelet 就一次次把好好的容器杀死了。
+      zh-CN: 没有程序监听这个端口，kubelet 就一次次杀死了正常的容器。
 
   - title: { en: Stop the restarts, zh-CN: 让重启停下来 }
     ask:
@@ -66,7 +66,7 @@ tasks:
       - when: { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].livenessProbe': { exists: false } } } }
         text:
           en: Without the probe, nothing would notice a site that hangs. Put it back.
-          zh-CN: 没有这个探针，网站卡死了也没人发现。请把它加回去。
+          zh-CN: 没有这个探针，网站卡死了也没人发现。请重新加上探针。
       - text:
           en: Which port does the probe call, and on which does your site listen?
           zh-CN: 探针访问的是哪个端口？你的网站监听的又是哪个？
@@ -85,7 +85,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].livenessProbe': null } } }
     learned:
       en: Some visits failed until the new pods were ready. These stay up.
-      zh-CN: 新 Pod 就绪之前，还有部分访问失败。现在容器不再重启了。
+      zh-CN: 新 Pod 就绪之前，仍有部分访问失败。现在容器不再重启了。
 
   - title: { en: You are the expert, zh-CN: 你也成了行家 }
     ask:

@@ -43,10 +43,10 @@ tasks:
   - title: { en: Never down for good again, zh-CN: 让网站自动恢复 }
     ask:
       en: In `site.yaml`, your pod, without its helper, is now the `template` of a Deployment. The template tags each pod with a **label**, and the **selector** must look for that. Replace each `TODO`.
-      zh-CN: '在 `site.yaml` 里，你的 Pod 去掉了帮手，成了 Deployment 的模板（`template`）。模板给每个 Pod 贴上**标签**，**选择算符**必须与它匹配。请填好所有 `TODO`。'
+      zh-CN: '在 `site.yaml` 里，你的 Pod（已去掉帮手）成了 Deployment 的模板（`template`）。模板给每个 Pod 贴上**标签**，**选择算符**必须与标签匹配。请填好所有 `TODO`。'
     wanted:
       en: The Deployment keeps exactly one pod running.
-      zh-CN: Deployment 正好维持一个 Pod 运行。
+      zh-CN: Deployment 正好有一个运行中的 Pod。
     hints:
       - when: { objects: { kind: deployment, name: site, where: { spec.selector.matchLabels.app: { not: site } } } }
         text:
@@ -68,7 +68,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { spec.replicas: 1, spec.selector.matchLabels.app: web } } }
     learned:
       en: If this pod is lost, the selector finds none, and the template makes another.
-      zh-CN: 这个 Pod 要是没了，选择算符匹配不到 Pod，Deployment 就按模板新建。
+      zh-CN: 这个 Pod 要是没了，选择算符就匹配不到 Pod，Deployment 便会按模板新建一个。
 
   - title: { en: You are the kubelet, zh-CN: 你来当 kubelet }
     ask:
@@ -77,7 +77,7 @@ tasks:
     view: cluster
     wanted:
       en: It runs, and the API server knows.
-      zh-CN: 副本已运行，并已上报 API 服务器。
+      zh-CN: 副本已运行，状态已上报给 API 服务器。
     seat:
       take: kubelet
       node: node-2
@@ -85,7 +85,7 @@ tasks:
     hints:
       - text:
           en: A container needs its volumes, a sandbox and its image. Nobody learns that it runs until you report it.
-          zh-CN: 容器需要卷、沙箱和镜像。你不上报，就没人知道它已经在运行。
+          zh-CN: 容器需要卷、沙箱和镜像。你不上报，就没人知道容器已经在运行。
     goal:
       objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
     solution: [{ seat: mount }, { seat: sandbox }, { seat: pull }, { seat: start }, { seat: report }, { seat: wait }]
@@ -110,7 +110,7 @@ tasks:
           - objects: { kind: pods, selector: app=site, where: { spec.nodeName: node-3 }, count: 0 }
         text:
           en: Two pods would fail with one node. A pod never moves, so undo your move, and choose another node.
-          zh-CN: 有个节点一旦坏了，就会损失两个 Pod。Pod 不能搬家，请撤销这一步，换个节点。
+          zh-CN: 有两个 Pod 在同一节点上，会随节点一起失效。Pod 不能搬家，请撤销这一步，换个节点。
       - text:
           en: The node with the most room is not the safest. Which has no pod yet?
           zh-CN: 空间最大的节点未必最保险。哪个节点上还没有 Pod？
@@ -132,7 +132,7 @@ tasks:
     predict:
       - ask:
           en: Three replicas run. You apply a file that says two. How many run then?
-          zh-CN: 三个副本正在运行。把文件改成两个再应用，最后会有几个？
+          zh-CN: 三个副本正在运行。在文件里改成两个再应用，最后会有几个副本？
         options:
           - text: { en: Two, zh-CN: 两个 }
             right: true
@@ -160,7 +160,7 @@ tasks:
       - when: { ran: { command: scale } }
         text:
           en: That changed only the cluster. The next Apply would undo it, so change the file too.
-          zh-CN: 这样只改了集群，下次应用文件又会变回去。请把文件也改过来。
+          zh-CN: 这样只改了集群，下次应用文件时副本数又会变回去。请把文件也改过来。
       - text:
           en: 'Write `replicas: 2`, and apply the file.'
           zh-CN: '写成 `replicas: 2`，再应用文件。'
@@ -177,7 +177,7 @@ tasks:
 
 debrief:
   en: A Deployment says how many pods you want. Controllers, the scheduler and the kubelets each do one part.
-  zh-CN: Deployment 写明需要几个 Pod。控制器、调度器和 kubelet 分工完成。
+  zh-CN: Deployment 写明需要几个 Pod。控制器、调度器和 kubelet 分工实现这个目标。
 ability:
   en: Keep a site running with a Deployment.
   zh-CN: 用 Deployment 让网站一直运行。

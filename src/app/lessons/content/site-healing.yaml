@@ -20,20 +20,20 @@ tasks:
       zh-CN: 你的一个 Pod 马上就要没了。
     wanted:
       en: Two pods answer your visitors again.
-      zh-CN: 恢复到两个 Pod 接待访客。
+      zh-CN: 重新有两个 Pod 接待访客。
     seat:
       take: controller
       events: [kubectl delete pod -l app=site --field-selector spec.nodeName=node-2 --wait=false]
     hints:
       - text:
           en: Create the missing pod once. Then wait until you hear of it.
-          zh-CN: 缺的 Pod 只需创建一次，然后等通知。
+          zh-CN: 缺少的 Pod 只需创建一次，然后等待通知。
     goal:
       objects: { kind: deployment, name: site, where: { status.readyReplicas: 2 } }
     solution: [{ seat: create }, { seat: wait }]
     learned:
       en: Nobody told you to repair it. You only counted.
-      zh-CN: 没人下令，你只是数了数就补上了。
+      zh-CN: 没人下令，你只是数了数就补上了 Pod。
 
   - title: { en: A bad night, zh-CN: 不太平的一夜 }
     ask:
@@ -41,7 +41,7 @@ tasks:
       zh-CN: 今晚还会接连出事，而且没有预告。
     wanted:
       en: Keep the wanted number, without a mistake.
-      zh-CN: 始终保持要求的数量，一步也不出错。
+      zh-CN: 始终保持要求的副本数，一步也不出错。
     seat:
       take: controller
       events: [kubectl delete pods -l app=site --wait=false, kubectl scale deployment site --replicas=1]

@@ -65,14 +65,14 @@ tasks:
       - actions: [{ run: 'docker build -t student/site:v0 .' }, *pushFirst]
     learned:
       en: Any node can pull it now.
-      zh-CN: 现在每个节点都能拉取它了。
+      zh-CN: 现在每个节点都能拉取这个镜像了。
 
   - title:
       en: Go live
       zh-CN: 正式上线
     ask:
       en: Visitors still get the one line. Make `site.yaml` run your image, whose nginx listens on port 80.
-      zh-CN: 访客看到的还是那句欢迎语。修改 `site.yaml`，改用你的镜像，其中的 nginx 监听 80 端口。
+      zh-CN: 访客看到的还是那句欢迎语。修改 `site.yaml`，改用你的镜像。镜像里的 nginx 监听 80 端口。
     view: { name: cluster, without: [lanes] }
     wanted:
       en: Every visitor gets your page.
@@ -103,7 +103,7 @@ tasks:
       - actions: { apply: site.yaml, set: { Service/site: { 'spec.ports[0].targetPort': 80 } } }
     learned:
       en: Your page is live. Some visits failed during the switch, which a later topic mends.
-      zh-CN: 你的页面上线了。切换期间有部分访问失败，留到后面的主题解决。
+      zh-CN: 你的页面上线了。切换期间有部分访问失败，这个问题留到后面的主题解决。
 
   - title:
       en: The price goes up
@@ -114,7 +114,7 @@ tasks:
     predict:
       - ask:
           en: You build an image with a new tag, and push it. When do visitors get it?
-          zh-CN: 你用新的镜像标签构建并推送了镜像。访客什么时候能看到？
+          zh-CN: 你用新的镜像标签构建并推送了镜像。访客什么时候能看到新价格？
         options:
           - text:
               en: As soon as it is pushed
@@ -134,7 +134,7 @@ tasks:
             right: true
             because:
               en: Pods run the tag that they ask for.
-              zh-CN: 写哪个镜像标签，就运行哪个。
+              zh-CN: Pod 只运行指定标签的镜像。
         experiment:
           actions:
             - &build
@@ -172,17 +172,17 @@ tasks:
       - when: { output: { of: 'docker image inspect student/site:v0', contains: PRICE=10 } }
         text:
           en: The nodes already have a `v0`, and keep it. Build with a new tag, such as `v1`.
-          zh-CN: 节点上已经有 `v0`，会继续用旧的。换个镜像标签构建，比如 `v1`。
+          zh-CN: 节点上已经有 `v0`，会继续用旧镜像。换个镜像标签构建，比如 `v1`。
       - when: { objects: { kind: pods, selector: app=site, where: { 'status.containerStatuses[*].state.waiting.reason': { contains: ImagePull } } } }
         text:
           en: The registry does not have the tag that `site.yaml` names. Push it, or correct the name.
-          zh-CN: 仓库里没有 `site.yaml` 写的那个镜像标签。把它推送上去，或者改正名字。
+          zh-CN: 仓库里没有 `site.yaml` 写的那个镜像标签。请推送该镜像，或更正镜像名称。
       - text:
           en: Change the Dockerfile, build with a new tag, push, and name that tag in `site.yaml`.
-          zh-CN: 先改 Dockerfile，换个镜像标签构建并推送，再把它写进 `site.yaml`。
+          zh-CN: 先改 Dockerfile，换个镜像标签构建并推送，再把新标签写进 `site.yaml`。
       - text:
           en: 'Write `ENV PRICE=10`. Type `$ docker build -t student/site:v1 .` and `$ docker push student/site:v1` and apply `image: student/site:v1`'
-          zh-CN: '写上 `ENV PRICE=10`，输入 `$ docker build -t student/site:v1 .` 和 `$ docker push student/site:v1` 最后改成 `image: student/site:v1` 并应用。'
+          zh-CN: '写上 `ENV PRICE=10`，输入 `$ docker build -t student/site:v1 .` 和 `$ docker push student/site:v1`，最后改成 `image: student/site:v1` 并应用。'
     solution:
       - *build
       - *push
@@ -196,7 +196,7 @@ tasks:
 
 debrief:
   en: 'Build, push and name the tag: that is how a change reaches every node. Each new pod now starts with your page.'
-  zh-CN: 构建、推送、改镜像标签，改动就到了每个节点。现在每个新 Pod 一启动就有你的页面。
+  zh-CN: 构建、推送、改镜像标签，改动就能在每个节点上生效。现在每个新 Pod 一启动就有你的页面。
 ability:
   en: Build your own image, push it, and run it in a cluster.
   zh-CN: 构建自己的镜像，推送后在集群里运行。

@@ -124,7 +124,7 @@ tasks:
       - when: { ran: { command: 'delete +po' } }
         text:
           en: A deleted pod comes back, with the same labels.
-          zh-CN: 删掉的 Pod 还会回来，标签也和原来一样。
+          zh-CN: Pod 删掉后还会重建，标签也和原来一样。
       - text:
           en: Which object decides where visitors go, and what does it ask for?
           zh-CN: 请求发给谁，由哪个对象决定？它要求哪些标签？
@@ -164,11 +164,11 @@ tasks:
       - when: { output: { of: *reached, contains: site- } }
         text:
           en: Your own pods match this selector too.
-          zh-CN: 你自己的 Pod 也符合这个选择算符。
+          zh-CN: 你自己的 Pod 也匹配这个选择算符。
       - when: { output: { of: *reached, contains: blog } }
         text:
           en: The blog matches this selector too.
-          zh-CN: 博客也符合这个选择算符。
+          zh-CN: 博客也匹配这个选择算符。
       - text:
           en: 'Each label of `draft` is shared with another pod, so ask for both: `app: site` and `env: test`.'
           zh-CN: '`draft` 的每个标签都有别的 Pod 在用，所以两个都要写：`app: site` 和 `env: test`。'
@@ -184,7 +184,7 @@ tasks:
 
 debrief:
   en: A Service takes every pod that has its labels, whoever made it. Ask for enough labels to get only yours.
-  zh-CN: 只要标签符合，不管 Pod 是谁建的，Service 都会选中。把标签写够，才能只选中自己的。
+  zh-CN: 只要标签匹配，不管 Pod 是谁建的，Service 都会选中。标签写得够全，才能只选中自己的 Pod。
 ability:
   en: Use labels to decide which pods a Service reaches.
   zh-CN: 用标签决定 Service 指向哪些 Pod。

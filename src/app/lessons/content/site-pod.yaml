@@ -51,11 +51,11 @@ tasks:
   - title: { en: Make room for a helper, zh-CN: 先删掉旧 Pod }
     ask:
       en: 'Your site should get a helper that can check on it. A pod cannot gain a container, so yours has to go first: `$ kubectl delete pod site`'
-      zh-CN: 网站需要一个帮手，随时查看运行情况。可 Pod 建好后不能再加容器，只能先删掉：`$ kubectl delete pod site`
+      zh-CN: 网站需要一个帮手，随时查看运行情况。可 Pod 建好后不能再加容器，只能先删掉旧 Pod：`$ kubectl delete pod site`
     predict:
       - ask:
           en: You delete your pod, which has no Deployment. What does Kubernetes do?
-          zh-CN: 你的 Pod 没有 Deployment 管理。删掉它，Kubernetes 会怎么做？
+          zh-CN: 你的 Pod 不归任何 Deployment 管理。删掉它，Kubernetes 会怎么做？
         options:
           - text: { en: Restarts it there, zh-CN: 在原地重启它 }
             because:
@@ -133,7 +133,7 @@ tasks:
   - title: { en: No address needed, zh-CN: 不用再查地址 }
     ask:
       en: 'Let the helper check on your site. Its image has `curl`, and `-c` chooses a container: `$ kubectl exec site -c helper -- COMMAND`'
-      zh-CN: 让帮手查看一下网站。它的镜像里有 `curl`，`-c` 用来指定容器：`$ kubectl exec site -c helper -- COMMAND`
+      zh-CN: 让帮手查看一下网站。帮手的镜像里有 `curl`，`-c` 用来指定容器：`$ kubectl exec site -c helper -- COMMAND`
     view: *inside
     wanted:
       en: '`helper` gets your words, without using an IP address.'
@@ -146,7 +146,7 @@ tasks:
       - when: { ran: { command: 'visitor .*localhost' } }
         text:
           en: That ran in `visitor`, which has its own localhost. Run it in `helper`.
-          zh-CN: 这条命令是在 `visitor` 里运行的，它有自己的 localhost。请改在 `helper` 里运行。
+          zh-CN: 这条命令是在 `visitor` 里运行的，这个 Pod 有自己的 localhost。请改在 `helper` 里运行。
       - when: { ran: { command: 'helper .*localhost/?$' } }
         text:
           en: Without a port, you call port 80, where `helper` itself answers. Your site listens on 5678.
@@ -171,7 +171,7 @@ tasks:
 
 debrief:
   en: A pod keeps its containers together. On its own, it does not come back.
-  zh-CN: 同一个 Pod 里的容器总在一起。但单独的 Pod 删了就没了。
+  zh-CN: 同一个 Pod 里的容器总在一起。但单独的 Pod 删除后不会重建。
 ability:
   en: Run two containers in one pod.
   zh-CN: 在一个 Pod 里运行两个容器。

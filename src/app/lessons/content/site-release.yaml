@@ -16,7 +16,7 @@ tasks:
   - title: { en: Rehearse first, zh-CN: 先彩排一遍 }
     ask:
       en: 'Protect your visitors. Below `image`, add `readinessProbe: {httpGet: {path: /, port: 80}}` and `lifecycle: {preStop: {sleep: {seconds: 5}}}`. Apply, then **Try again** rehearses with your changes.'
-      zh-CN: '为了不影响访客，请在 `image` 下面加上 `readinessProbe: {httpGet: {path: /, port: 80}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。应用修改之后，点击**再试一次**，就会带着这些修改重新彩排。'
+      zh-CN: '为了不影响访客，请在 `image` 下面加上 `readinessProbe: {httpGet: {path: /, port: 80}}` 和 `lifecycle: {preStop: {sleep: {seconds: 5}}}`。应用修改之后，点击**再试一次**，就会按新配置重新彩排。'
     predict:
       - ask:
           en: As a rehearsal, all pods of your site will be replaced, one by one. Each needs three seconds to start. What do visitors notice?
@@ -30,7 +30,7 @@ tasks:
           - text: { en: 'Nothing, as old pods wait', zh-CN: 没有影响，旧 Pod 会等 }
             because:
               en: They wait until a new pod counts as ready, and nothing tests that yet.
-              zh-CN: 新 Pod 一就绪，旧 Pod 就停，而现在没有检查是否真的就绪。
+              zh-CN: 新 Pod 一就绪，旧 Pod 就停，而目前还没有真正的就绪检查。
           - text: { en: Some visits take longer, zh-CN: 有一部分访问变慢 }
             because:
               en: A Service neither waits nor tries another pod.
@@ -51,7 +51,7 @@ tasks:
           - not: &pause { objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].lifecycle.preStop': { exists: true } } } }
         text:
           en: The probe protects a pod’s start. Without the pause, the last visits to an old pod still fail.
-          zh-CN: 探针只管 Pod 启动的阶段。旧 Pod 停止前不等一等，最后几次访问还是会失败。
+          zh-CN: 探针只管 Pod 启动的阶段。如果旧 Pod 停止前不等待片刻，最后几次访问还是会失败。
       - when: [*pause, { not: *probe }]
         text:
           en: The pause protects a pod’s end. Without the probe, new pods get visits too early.
@@ -59,7 +59,7 @@ tasks:
       - when: [*probe, *pause]
         text:
           en: The pods that have just stopped had no pause yet. The new ones have, so press **Try again**.
-          zh-CN: 刚停掉的 Pod 还没设置停止前的等待。新 Pod 已经有了，点击**再试一次**吧。
+          zh-CN: 刚停掉的 Pod 还没设置停止前的等待。新 Pod 已有这项设置，请点击**再试一次**。
       - text:
           en: In `site.yaml`, put both lines below `image`, lined up with it. Apply, and press **Try again**.
           zh-CN: 在 `site.yaml` 里，把这两行写在 `image` 下面，与它对齐。应用之后，点击**再试一次**。
@@ -94,7 +94,7 @@ tasks:
       zh-CN: 你的网店有什么新消息？在 `index.html` 的标题正下方加一行，以 `NEW` 开头。
     wanted:
       en: The registry has your new page, as `student/site:v2`.
-      zh-CN: 镜像仓库里有了新网页的镜像 `student/site:v2`。
+      zh-CN: 镜像仓库里有包含新网页的镜像 `student/site:v2`。
     steps:
       - text: { en: Build it, zh-CN: 构建镜像 }
         entries: [1]
@@ -159,5 +159,5 @@ debrief:
   zh-CN: 滚动更新只看 Pod 是否就绪。有了探针和停止前的等待，更新才稳妥。
 ability:
   en: Release a new version without a failed visit.
-  zh-CN: 发布新版本，且访问不中断。
+  zh-CN: 发布新版本，同时保证访问不中断。
 docs: /docs/concepts/workloads/controllers/deployment/

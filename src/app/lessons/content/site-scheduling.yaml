@@ -130,7 +130,7 @@ tasks:
     hints:
       - text:
           en: Add the pod’s request to those that a node already has. The sum must not be over its one CPU.
-          zh-CN: 把这个 Pod 的请求值和节点上已有的加起来，不能超过节点的 1 个 CPU。
+          zh-CN: 把这个 Pod 的请求值和节点上已有的请求值相加，不能超过节点的 1 个 CPU。
     solution:
       - seat: { bind: node-2 }
       - seat: wait
@@ -147,7 +147,7 @@ tasks:
       zh-CN: '没有节点放得下 `backup`，而你的 Pod 只用了预留量的一小部分。你只能改自己的网站。注意文件里写的还是两个副本。'
     wanted:
       en: Three copies of your site run, with requests, and so does `backup`.
-      zh-CN: 网站有三个副本在运行，都设了资源请求，`backup` 也运行起来。
+      zh-CN: 网站有三个副本在运行，都设了资源请求，`backup` 也在运行。
     goal:
       - objects: { kind: deployment, name: site, where: { spec.replicas: { min: 3 }, status.unavailableReplicas: 0 } }
       - objects: { kind: deployment, name: site, where: { 'spec.template.spec.containers[0].resources.requests.cpu': { exists: true } } }
@@ -172,11 +172,11 @@ tasks:
       - actions: { apply: site.yaml, set: { Deployment/site: { 'spec.template.spec.containers[0].resources.requests.cpu': 100m } } }
     learned:
       en: The scheduler placed `backup` as soon as there was room. The change of pods can cost a few visits.
-      zh-CN: 资源一空出来，调度器就安排了 `backup`。换 Pod 时可能有少数访问失败。
+      zh-CN: 资源一空出来，调度器就为 `backup` 分配了节点。换 Pod 时可能有少数访问失败。
 
 debrief:
   en: A pod gets a node only where its request fits. Request what you need, and no more.
-  zh-CN: 节点剩余资源够用，Pod 才能分过去。需要多少就请求多少，不要多占。
+  zh-CN: 节点剩余资源够用，Pod 才能调度上去。需要多少就请求多少，不要多占。
 ability:
   en: Choose requests with which every pod gets a node.
   zh-CN: 选择合适的请求值，让每个 Pod 都分到节点。

@@ -90,11 +90,11 @@ tasks:
       - when: { ran: { command: 'curl ADDRESS' } }
         text:
           en: ADDRESS stands for the name under which other pods find your site.
-          zh-CN: ADDRESS 要换成别的 Pod 用来找到网站的那个名字。
+          zh-CN: ADDRESS 要换成其他 Pod 访问网站时所用的名字。
       - when: { ran: { command: 'site:(5678|3\d{4})' } }
         text:
           en: The Service’s name goes with its `port`. `targetPort` belongs to the pods, and `nodePort` to the nodes.
-          zh-CN: 用 Service 的名字访问，要用 `port`。`targetPort` 是 Pod 的端口，`nodePort` 是节点的。
+          zh-CN: 用 Service 的名字访问时，端口要写 `port`。`targetPort` 是 Pod 的端口，`nodePort` 是节点的端口。
       - text:
           en: Inside the cluster, a Service’s name is an address. Callers use its `port`, and not its `targetPort`.
           zh-CN: 在集群内部，Service 的名字就是地址。要访问的是它的 `port`，而不是 `targetPort`。
@@ -135,7 +135,7 @@ tasks:
           - text: { en: They stay as they are, zh-CN: 保持原样不变 }
             because:
               en: They no longer match the template, so the Deployment acts.
-              zh-CN: Pod 和模板不一致，Deployment 就会替换。
+              zh-CN: Pod 和模板不一致，Deployment 就会替换 Pod。
         experiment:
           actions: &change
             apply: site.yaml
@@ -164,11 +164,11 @@ tasks:
       - actions: { apply: site.yaml }
     learned:
       en: The Service found the new pods by their label. A few visits failed on the way, which a later topic mends.
-      zh-CN: Service 按标签找到了新 Pod。中途有几次访问失败，留到后面的主题解决。
+      zh-CN: Service 按标签找到了新 Pod。中途有几次访问失败，这个问题留到后面的主题解决。
 
 debrief:
   en: Pods come and go. A Service finds them by their label, and its address stays.
-  zh-CN: Pod 换来换去。Service 按标签找到它们，自己的地址始终不变。
+  zh-CN: Pod 随时可能被替换。Service 按标签查找 Pod，自身的地址始终不变。
 ability:
   en: Open a site to visitors with a Service.
   zh-CN: 用 Service 向访客开放网站。

@@ -41,7 +41,7 @@ tasks:
       - when: [{ objects: { kind: configmap, name: site } }, { not: *fromConfigMap }]
         text:
           en: The ConfigMap exists, but does nothing until the container names it.
-          zh-CN: ConfigMap 已经有了，但容器不引用它，它就不起作用。
+          zh-CN: ConfigMap 已经有了，但只有被容器引用才会起作用。
       - text:
           en: '`envFrom` must begin exactly below the `i` of `image`.'
           zh-CN: '`envFrom` 的开头要和 `image` 的 `i` 对齐。'
@@ -101,7 +101,7 @@ tasks:
       - actions: { apply: site.yaml, set: { ConfigMap/site: { data.PRICE: 20 } } }
     learned:
       en: No build was needed. Topic 12 saves the visits that new pods can cost.
-      zh-CN: 这次不用构建镜像。换 Pod 时可能有访问失败，主题 12 会解决它。
+      zh-CN: 这次不用构建镜像。换 Pod 时可能有访问失败，这个问题留到主题 12 解决。
 
   - title:
       en: A visitor complains
@@ -112,7 +112,7 @@ tasks:
     predict:
       - ask:
           en: For a minute, the ConfigMap says 999 by mistake, and one container restarts. What do visitors see afterwards?
-          zh-CN: ConfigMap 被误改成 999，一分钟后才改回来，其间有一个容器重启了。之后访客看到的是多少？
+          zh-CN: ConfigMap 被误改成 999，一分钟后才改回来，其间有一个容器重启了。之后访客看到的价格是多少？
         options:
           - text:
               en: All of them see 20

@@ -34,7 +34,7 @@ tasks:
       zh-CN: 这个网站会陪你学完整门课。在最后一行的 `value:` 后写句欢迎语，如站名或口号，再应用文件。
     wanted:
       en: A pod runs with your words.
-      zh-CN: 带有欢迎语的 Pod 运行起来。
+      zh-CN: 带有欢迎语的 Pod 正在运行。
     hints:
       - text:
           en: 'Keep the space after `value:`. If your words have a colon, or are only a number, put them in quotes: `value: "Open: 9 to 5"`.'
@@ -125,7 +125,7 @@ tasks:
 
 debrief:
   en: A **manifest**, written in **YAML**, says what you want. Kubernetes finds a node and runs it.
-  zh-CN: 你用 **YAML** 写一份**清单**，说明要运行什么。Kubernetes 会找个节点来运行。
+  zh-CN: 你用 **YAML** 写一份**清单**，说明要运行什么。Kubernetes 会找个节点来运行它。
 ability:
   en: Start a pod, and read its log.
   zh-CN: 启动一个 Pod，并查看它的日志。

@@ -82,7 +82,7 @@ tasks:
   - title: { en: Where is Ann’s review?, zh-CN: Ann 的评价去哪了 }
     ask:
       en: Your site has a new part, `uploads`. Inside its pod, `ls` lists a folder.
-      zh-CN: 你的网站多了一个模块：`uploads`。在它的 Pod 里，用 `ls` 能列出目录中的文件。
+      zh-CN: 你的网站多了一个模块：`uploads`。在这个模块的 Pod 里，用 `ls` 能列出目录中的文件。
     events:
       - run: kubectl exec deployment/uploads -- sh -c 'echo Lovely > /uploads/ann'
         says: { en: Ann uploads a review., zh-CN: 顾客 Ann 上传了一条评价。 }
@@ -90,7 +90,7 @@ tasks:
         says: { en: The pod is replaced., zh-CN: Pod 被换掉了。 }
     wanted:
       en: Look into its folder `/uploads`.
-      zh-CN: 看看它的 `/uploads` 目录里有什么。
+      zh-CN: 看看 Pod 的 `/uploads` 目录里有什么。
     hints:
       - text:
           en: '`kubectl exec` runs a command inside a pod.'
@@ -186,7 +186,7 @@ tasks:
 
 debrief:
   en: Pods come and go. A claim’s disk stays.
-  zh-CN: Pod 换来换去。PVC 的磁盘一直都在。
+  zh-CN: Pod 随时可能被替换。PVC 的磁盘却一直都在。
 ability:
   en: Keep files beyond a pod.
   zh-CN: 让文件不随 Pod 消失。

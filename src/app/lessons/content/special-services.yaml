@@ -132,7 +132,7 @@ tasks:
               zh-CN: 每次一个 Pod 的地址，轮流返回
             because:
               en: One answer lists all ready pods. Choosing among them, and so any balancing, is now the client’s job.
-              zh-CN: 一次查询就会列出所有就绪的 Pod。连哪一个、要不要均衡，现在都是客户端的事。
+              zh-CN: 一次查询就会列出所有就绪的 Pod。连接哪个 Pod、要不要做负载均衡，都由客户端决定。
         experiment:
           actions: &headless
             - apply: peers.yaml
@@ -144,13 +144,13 @@ tasks:
       - when: { objects: { kind: service, name: peers, where: { spec.clusterIP: { not: None } } } }
         text:
           en: '`peers` has got a cluster IP, which cannot change. Delete it first: `$ kubectl delete service peers`'
-          zh-CN: '`peers` 已经分到了集群 IP，而且不能修改。先删除它：`$ kubectl delete service peers`'
+          zh-CN: '`peers` 已经分到了集群 IP，这个地址不能修改。请先删除 Service：`$ kubectl delete service peers`'
       - text:
           en: 'Put `clusterIP: None` in line with `selector`, and apply before you look the name up.'
           zh-CN: '`clusterIP: None` 要与 `selector` 对齐。先应用，再查询名字。'
     wanted:
       en: A headless Service `peers`, and after that a lookup of its name.
-      zh-CN: '`peers` 是无头 Service，之后再查询一次它的名字。'
+      zh-CN: '`peers` 改成无头 Service 后，查询一次它的名字。'
     steps:
       - text:
           en: Make `peers` headless
@@ -186,7 +186,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec client -- wget -qO- -T 3 legacy`
     wanted:
       en: A `wget` from `client` to `legacy` that the outside server answers.
-      zh-CN: 从 `client` 用 `wget` 访问 `legacy`，由外部服务器响应。
+      zh-CN: 在 `client` 里用 `wget` 访问 `legacy`，由外部服务器响应。
     steps:
       - text:
           en: Give `legacy` its endpoint
@@ -207,7 +207,7 @@ tasks:
       - run: kubectl exec client -- wget -qO- -T 3 legacy
     learned:
       en: The rules now rewrite the cluster IP to the outside address. If that server moves into the cluster, add a selector and delete your EndpointSlice, or it stays in use. Clients change nothing.
-      zh-CN: 现在规则会把集群 IP 改写成外部地址。将来这台服务器搬进集群，就加上选择算符，并删掉手写的 EndpointSlice，否则它仍会分到流量。客户端什么都不用改。
+      zh-CN: 现在规则会把集群 IP 改写成外部地址。将来这台服务器搬进集群，就加上选择算符，并删掉手写的 EndpointSlice，否则旧地址仍会分到流量。客户端什么都不用改。
 
   - ask:
       en: '`archive` is headless and has no selector either. Give it the same server with a second EndpointSlice, such as `archive-1`. Then look up `archive.default.svc.cluster.local` from `client`.'
@@ -216,7 +216,7 @@ tasks:
       - when: { not: &legacy { objects: { kind: endpointslices, selector: kubernetes.io/service-name=legacy } } }
         text:
           en: '`legacy` has lost its EndpointSlice. Each Service needs its own, with its own `metadata.name`: apply the file once for `legacy`, and once for `archive`.'
-          zh-CN: '`legacy` 的 EndpointSlice 没有了。每个 Service 都要有自己的一个，`metadata.name` 不能相同：请为 `legacy` 和 `archive` 各应用一次文件。'
+          zh-CN: '`legacy` 的 EndpointSlice 没有了。每个 Service 都要有自己的 EndpointSlice，且 `metadata.name` 不能相同：请为 `legacy` 和 `archive` 各应用一次文件。'
       - text:
           en: Reuse `endpoints.yaml`. With a new name, applying it creates a second object.
           zh-CN: 可以接着用 `endpoints.yaml`：换个名字再应用，就会创建第二个对象。
@@ -251,7 +251,7 @@ tasks:
       - run: kubectl exec client -- nslookup archive.default.svc.cluster.local
     learned:
       en: DNS returns the address that you wrote, and the client connects straight to it. Nothing can translate a port on the way, so `port` and `targetPort` must be equal.
-      zh-CN: DNS 直接返回你写的地址，客户端直连过去。途中无法转换端口，所以 `port` 和 `targetPort` 必须相同。
+      zh-CN: DNS 直接返回你写的地址，客户端直接连接该地址。途中无法转换端口，所以 `port` 和 `targetPort` 必须相同。
 
   - ask:
       en: 'A partner has a name, example.com, but no fixed address. In `partner.yaml`, add `type: ExternalName`, and that name as `externalName`. Apply it, and call `partner` from `client`.'
@@ -266,7 +266,7 @@ tasks:
           zh-CN: 输入 `$ kubectl exec client -- wget -qO- -T 3 partner`
     wanted:
       en: A `wget` from `client` to `partner` that example.com answers.
-      zh-CN: 从 `client` 用 `wget` 访问 `partner`，由 example.com 响应。
+      zh-CN: 在 `client` 里用 `wget` 访问 `partner`，由 example.com 响应。
     steps:
       - text:
           en: Make `partner` a name for example.com
@@ -285,7 +285,7 @@ tasks:
       - run: kubectl exec client -- wget -qO- -T 3 partner
     learned:
       en: 'It is only a CNAME record in DNS: another name for example.com. It has no cluster IP, no endpoints and no rules.'
-      zh-CN: 它只是 DNS 中的一条 CNAME 记录，也就是 example.com 的别名。它没有集群 IP，没有端点，也没有规则。
+      zh-CN: 这个 Service 只是 DNS 中的一条 CNAME 记录，也就是 example.com 的别名。它没有集群 IP，没有端点，也没有规则。
 
 debrief:
   en: Without a cluster IP, DNS returns the endpoints themselves, and without a selector, you write the endpoints. An ExternalName Service has no endpoints at all, and is only an alias in DNS.

@@ -52,11 +52,11 @@ setup:
 tasks:
   - ask:
       en: The pod has a node and its image has been pulled, but the container is never created. Find out what it is missing, and create that. Any value will do.
-      zh-CN: Pod 有了节点，镜像也拉到了，容器却始终没有创建。查明它缺什么，把缺的东西创建出来，值可以随便填。
+      zh-CN: Pod 有了节点，镜像也拉到了，容器却始终没有创建。请查明 Pod 缺少什么对象，并创建该对象，值可以随便填。
     hints:
       - text:
           en: 'The events name it: `$ kubectl describe pods -l app=mill`'
-          zh-CN: 事件里写着它的名字：`$ kubectl describe pods -l app=mill`
+          zh-CN: 事件里写着所缺对象的名字：`$ kubectl describe pods -l app=mill`
       - when:
           - objects: { kind: configmap, name: storehouse }
           - objects: { kind: secret, name: storehouse, count: 0 }
@@ -66,7 +66,7 @@ tasks:
       - when: { objects: { kind: secret, name: storehouse, where: { data.grain: { exists: false } } } }
         text:
           en: The Secret exists now, but has no key `grain`. Delete it and create it again.
-          zh-CN: Secret 有了，但里面没有 `grain` 这个键。删掉它重新创建。
+          zh-CN: Secret 有了，但里面没有 `grain` 这个键。请删除 Secret 后重新创建。
       - when: { not: { objects: { kind: deployment, name: mill, where: { 'spec.template.spec.containers[0].env[*].valueFrom.secretKeyRef': { exists: true } } } } }
         text:
           en: '`mill` no longer asks for what it was missing. Apply `mill.yaml` as it was, and create the missing object instead.'
@@ -88,11 +88,11 @@ tasks:
       run: kubectl create secret generic storehouse --from-literal=grain=rye
     learned:
       en: 'CreateContainerConfigError: one of its environment variables comes from a Secret that did not exist. The kubelet kept retrying, so there was nothing to reapply.'
-      zh-CN: CreateContainerConfigError：有个环境变量取自一个不存在的 Secret。kubelet 一直在重试，所以什么都不用重新应用。
+      zh-CN: CreateContainerConfigError：有个环境变量取自一个不存在的 Secret。kubelet 一直在重试，所以不必重新应用任何文件。
 
   - ask:
       en: Now it starts and exits, over and over. Its log says why. Correct `mill.yaml`, and apply it.
-      zh-CN: 现在它反复启动又退出。原因就在它的日志里。改好 `mill.yaml` 再应用。
+      zh-CN: 现在容器反复启动又退出，原因就在日志里。改好 `mill.yaml` 再应用。
     predict:
       - ask:
           en: The container has exited, and waits for its next restart. You are about to ask for its log. What will you get?
@@ -110,13 +110,13 @@ tasks:
             right: true
             because:
               en: Once the next run has begun, `--previous` still shows that one.
-              zh-CN: 即使下一次运行已经开始，加上 `--previous` 也还能看到这一次的。
+              zh-CN: 即使下一次运行已经开始，加上 `--previous` 仍能看到上一次运行的日志。
           - text:
               en: Nothing, unless you add `--previous`
               zh-CN: 什么也没有，除非加上 `--previous`
             because:
               en: During the wait there is no new container yet, so you get the one that exited. You need `--previous` once the next run has begun.
-              zh-CN: 等待期间还没有新容器，所以看到的就是刚退出的那个。下一次运行开始后，才需要加 `--previous`。
+              zh-CN: 等待期间还没有新容器，所以看到的就是刚退出的容器的日志。下一次运行开始后，才需要加 `--previous`。
         experiment:
           goal:
             - objects: { kind: pods, where: { 'status.containerStatuses[0].state.running': { exists: false } } }
@@ -127,7 +127,7 @@ tasks:
           zh-CN: 输入 `$ kubectl logs deploy/mill`
       - text:
           en: The program misses a variable. Compare its name with the one under `env`, letter by letter.
-          zh-CN: 程序缺一个变量。把它的名字和 `env` 下面写的逐个字母对一遍。
+          zh-CN: 程序缺一个变量。把变量名和 `env` 下面写的名字逐个字母核对一遍。
     wanted:
       en: One pod of `mill` that keeps running.
       zh-CN: '`mill` 有一个能持续运行的 Pod。'
@@ -150,7 +150,7 @@ tasks:
           zh-CN: 被杀死的程序来不及说明原因。看看 `$ kubectl describe pods -l app=mill` 里的 “Last State”。
       - text:
           en: It needs over 150 MB. Raise `memory` under `limits`, for example to `200Mi`.
-          zh-CN: 它要用 150 MB 以上的内存。调高 `limits` 下的 `memory`，比如改成 `200Mi`。
+          zh-CN: 程序要用 150 MB 以上的内存。调高 `limits` 下的 `memory`，比如改成 `200Mi`。
     wanted:
       en: One pod of `mill` that keeps running with `150M`.
       zh-CN: '改用 `150M` 后，`mill` 有一个持续运行的 Pod。'
@@ -177,7 +177,7 @@ tasks:
 
 debrief:
   en: If a container was never created, read the pod’s events. If it exited, read its log, and if it was killed, its last state.
-  zh-CN: 容器没能创建，就看 Pod 的事件。容器自己退出，看日志；被杀死，看它的 Last State。
+  zh-CN: 容器没能创建，就看 Pod 的事件。容器自己退出，看日志；容器被杀死，看 Last State。
 ability:
   en: Find out why a container does not start, exits or is killed.
   zh-CN: 查出容器为什么启动不了、自行退出或被杀死。

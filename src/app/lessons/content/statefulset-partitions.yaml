@@ -5,7 +5,7 @@ title:
   zh-CN: StatefulSet：顺序与分区
 about:
   en: What a stateful application needs, and an update that you release one pod at a time.
-  zh-CN: 有状态的应用程序需要什么，以及怎样控制更新，一次只更新一个 Pod。
+  zh-CN: 有状态的应用程序需要什么，以及怎样控制更新，做到一次只更新一个 Pod。
 cluster:
   nodes: 3
 view: apps
@@ -97,7 +97,7 @@ tasks:
       - when: { objects: { kind: deployment, name: web, count: 0 } }
         text:
           en: 'The Deployment `web` itself is gone, so nothing replaces its pod. Create it again: `$ kubectl create deployment web --image=nginx:1.27`'
-          zh-CN: Deployment `web` 本身被删除了，它的 Pod 也就不会补建。重新创建它：`$ kubectl create deployment web --image=nginx:1.27`
+          zh-CN: Deployment `web` 本身被删除了，它的 Pod 也就不会补建。请重新创建 Deployment：`$ kubectl create deployment web --image=nginx:1.27`
       - text:
           en: The pod of `web` has the label `app=web`.
           zh-CN: '`web` 的 Pod 带有 `app=web` 标签。'
@@ -137,7 +137,7 @@ tasks:
           - { apply: db.yaml, replace: [{ from: "nginx:1.27", to: "nginx:1.28" }, { from: "partition: 5", to: "partition: 3" }] }
     learned:
       en: No pod changed. A pod is updated only if its ordinal is at least the partition, and no ordinal here reaches 5.
-      zh-CN: 没有 Pod 被更新。只有序号大于等于 `partition` 的 Pod 才会更新；这里没有序号达到 5。
+      zh-CN: 没有 Pod 被更新。只有序号大于等于 `partition` 的 Pod 才会更新；这里所有 Pod 的序号都小于 5。
 
   - ask:
       en: Try the new version as a canary. Set the partition so that exactly one pod is updated, and apply it.
@@ -155,14 +155,14 @@ tasks:
       - when: { objects: { kind: statefulset, name: db, where: { 'spec.template.spec.containers[0].image': { not: 'nginx:1.28' } } } }
         text:
           en: The template does not have `nginx:1.28` now. Apply that image together with the new partition.
-          zh-CN: 模板里现在不是 `nginx:1.28`。把这个镜像和新的 `partition` 一起写好，再应用。
+          zh-CN: 模板里的镜像现在不是 `nginx:1.28`。把这个镜像和新的 `partition` 一起写好，再应用。
       - when: { objects: { kind: statefulset, name: db, where: { status.updatedReplicas: { min: 2 }, 'spec.template.spec.containers[0].image': 'nginx:1.28' } } }
         text:
           en: 'Too many were updated. Apply `nginx:1.27` with `partition: 0` to go back, and then try again.'
-          zh-CN: '更新得太多了。先用 `nginx:1.27` 和 `partition: 0` 应用一次，退回旧版本，再重试。'
+          zh-CN: '更新的 Pod 太多了。先用 `nginx:1.27` 和 `partition: 0` 应用一次，退回旧版本，再重试。'
       - text:
           en: The ordinals are 0 to 3, and only the highest should reach the partition.
-          zh-CN: 序号是 0 到 3，应当只有最大的那个达到 `partition`。
+          zh-CN: 序号是 0 到 3，应当只有最大的序号达到 `partition`。
       - text:
           en: 'Write `partition: 3`.'
           zh-CN: '改成 `partition: 3`。'
@@ -191,7 +191,7 @@ tasks:
     predict:
       - ask:
           en: The template says 1.28, the partition is 3, and `db-1` runs 1.27. You will delete `db-1`. What happens?
-          zh-CN: 模板里是 1.28，`partition` 是 3，`db-1` 运行着 1.27。接下来你要删除 `db-1`。结果会怎样？
+          zh-CN: 模板里的版本是 1.28，`partition` 是 3，`db-1` 运行着 1.27。接下来你要删除 `db-1`。结果会怎样？
         options:
           - text:
               en: It returns with 1.28
@@ -241,11 +241,11 @@ tasks:
       replace: [{ from: 'partition: 3', to: 'partition: 0' }]
     learned:
       en: A StatefulSet updates one pod at a time, from the highest ordinal down, so db-0 goes last.
-      zh-CN: StatefulSet 每次更新一个 Pod，从最大的序号往下，所以 db-0 最后更新。
+      zh-CN: StatefulSet 每次更新一个 Pod，按序号从大到小进行，所以 db-0 最后更新。
 
 debrief:
   en: A Deployment’s stateless pods are interchangeable, while each pod of a StatefulSet keeps its name and its claim. Updates go from the highest ordinal down, and stop at the partition.
-  zh-CN: Deployment 的无状态 Pod 可以互相替代，StatefulSet 的每个 Pod 则有固定的名字和自己的 PVC。更新从最大的序号往下进行，到 `partition` 为止。
+  zh-CN: Deployment 的无状态 Pod 可以互相替代，StatefulSet 的每个 Pod 则有固定的名字和自己的 PVC。更新按序号从大到小进行，到 `partition` 为止。
 ability:
   en: Run a StatefulSet, and update it one pod at a time.
   zh-CN: 运行 StatefulSet，并逐个更新它的 Pod。

@@ -46,7 +46,7 @@ tasks:
       - when: { objects: { kind: service, name: web } }
         text:
           en: 'The Service already has another address, which cannot change. Delete it first: `$ kubectl delete service web`'
-          zh-CN: Service 已经分到了别的地址，而且不能修改。先删除它：`$ kubectl delete service web`
+          zh-CN: Service 已经分到了别的地址，且地址不能修改。请先删除 Service：`$ kubectl delete service web`
       - text:
           en: The field belongs under `spec`, in line with `selector`.
           zh-CN: 这个字段写在 `spec` 下面，与 `selector` 对齐。
@@ -55,7 +55,7 @@ tasks:
           zh-CN: '加一行 `clusterIP: 10.96.0.80`。'
     wanted:
       en: A Service `web` with the cluster IP 10.96.0.80. One with another address must be deleted first.
-      zh-CN: Service `web` 的集群 IP 是 10.96.0.80。如果它已有别的地址，要先删除。
+      zh-CN: Service `web` 的集群 IP 是 10.96.0.80。如果已分到别的地址，要先删除 Service。
     goal:
       objects: { kind: service, name: web, where: { spec.clusterIP: 10.96.0.80 } }
     solution:
@@ -63,7 +63,7 @@ tasks:
       replace: [{ from: "spec:\n", to: "spec:\n  clusterIP: 10.96.0.80\n" }]
     learned:
       en: You may choose any free address in the Service range, and `kubectl get service web` shows it. It cannot be changed afterwards.
-      zh-CN: 你可以在 Service 网段里任选一个空闲地址，用 `kubectl get service web` 就能看到。地址一经分配就不能修改。
+      zh-CN: 你可以在 Service 网段里任选一个空闲地址，用 `kubectl get service web` 可以查看所选的地址。地址一经分配就不能修改。
 
   - ask:
       en: 'Call the Service, and note which pod answers. This loop does so six times: `$ kubectl exec client -- sh -c ''for i in $(seq 6); do wget -qO- 10.96.0.80; done''`'
@@ -84,14 +84,14 @@ tasks:
               zh-CN: 总是离客户端最近的那个
             because:
               en: By default a pod on the client’s own node has no advantage.
-              zh-CN: 默认情况下，与客户端同在一个节点的 Pod 并不优先。
+              zh-CN: 默认情况下，与客户端同在一个节点的 Pod 不会被优先选中。
           - text:
               en: Any of them, by chance
               zh-CN: 每次随机选一个
             right: true
             because:
               en: The node draws again for each connection, so one pod may answer twice in a row.
-              zh-CN: 节点为每个连接重新随机选，所以同一个 Pod 可能连续响应两次。
+              zh-CN: 节点为每个连接都随机选一次 Pod，所以同一个 Pod 可能连续响应两次。
         experiment:
           actions:
             run: kubectl exec client -- sh -c 'for i in $(seq 20); do wget -qO- 10.96.0.80; done | grep Hostname | uniq | wc -l'
@@ -101,7 +101,7 @@ tasks:
     hints:
       - text:
           en: The loop must run inside the pod, so keep the single quotes. Each answer names its pod after `Hostname`.
-          zh-CN: 循环要在 Pod 里运行，所以别漏掉单引号。每个响应的 `Hostname` 后面是响应的 Pod。
+          zh-CN: 循环要在 Pod 里运行，所以别漏掉单引号。响应中 `Hostname` 后面就是处理该请求的 Pod。
     wanted:
       en: Answers to `wget` from 10.96.0.80.
       zh-CN: 用 `wget` 访问 10.96.0.80 并得到响应。
@@ -126,7 +126,7 @@ tasks:
           zh-CN: 按 ↑ 可以调出刚才的循环：`$ kubectl exec client -- sh -c 'for i in $(seq 6); do wget -qO- 10.96.0.80; done'`
     wanted:
       en: '`sessionAffinity: ClientIP` in the Service, and the requests sent again.'
-      zh-CN: 'Service 带有 `sessionAffinity: ClientIP`，并重新发送这些请求。'
+      zh-CN: '为 Service 设置 `sessionAffinity: ClientIP`，再重新发送这些请求。'
     steps:
       - text:
           en: 'Apply `sessionAffinity: ClientIP`'
@@ -145,11 +145,11 @@ tasks:
       - *six
     learned:
       en: Now one pod answers every time. The client’s node remembers the choice until the client has been silent for three hours, or the pod goes.
-      zh-CN: 现在每次都是同一个 Pod 响应。客户端所在的节点会记住这个选择，直到客户端三小时没有请求，或者那个 Pod 消失。
+      zh-CN: 现在每次都是同一个 Pod 响应。客户端所在的节点会记住这个选择，直到客户端连续三小时没有发出请求，或者那个 Pod 消失。
 
 debrief:
   en: 'A cluster IP can be chosen when the Service is created, but never changed. Each connection goes to a random pod, unless `sessionAffinity: ClientIP` ties the client’s address to one.'
-  zh-CN: '集群 IP 可以在创建 Service 时指定，之后不能修改。每个连接默认随机发往一个 Pod，设置 `sessionAffinity: ClientIP` 后，同一客户端地址会固定到一个 Pod。'
+  zh-CN: '集群 IP 可以在创建 Service 时指定，之后不能修改。每个连接默认随机发往一个 Pod，设置 `sessionAffinity: ClientIP` 后，来自同一客户端地址的连接会固定发往一个 Pod。'
 ability:
   en: Fix a Service’s address, and keep a client on one pod.
   zh-CN: 指定 Service 的地址，并让客户端始终访问同一个 Pod。

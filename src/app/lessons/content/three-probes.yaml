@@ -63,11 +63,11 @@ setup:
 tasks:
   - ask:
       en: 'The kubelet asks each shop pod for `/index.html` as a **readiness** probe. Remove that page from one pod, and watch the Service: `$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`'
-      zh-CN: kubelet 不断向网店的每个 Pod 请求 `/index.html`，这是**就绪探针**。删掉其中一个 Pod 的这个页面，观察 Service：`$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
+      zh-CN: kubelet 不断向网店的每个 Pod 请求 `/index.html`，这是**就绪探针**。在其中一个 Pod 里删掉这个页面，观察 Service：`$ kubectl exec deploy/shop -- rm /usr/share/nginx/html/index.html`
     predict:
       - ask:
           en: Two pods stand behind a Service. You are about to break one, so that its readiness probe fails from then on. What happens to it?
-          zh-CN: Service 后面有两个 Pod。接下来你要弄坏其中一个，让它的就绪探针从此一直失败。它会怎样？
+          zh-CN: Service 后面有两个 Pod。接下来你要弄坏其中一个，让它的就绪探针从此一直失败。这个 Pod 会怎样？
         options:
           - text:
               en: The kubelet restarts its container
@@ -87,7 +87,7 @@ tasks:
               zh-CN: ReplicaSet 会换掉它
             because:
               en: A ReplicaSet also counts the pods that are not ready, so it still has two.
-              zh-CN: 没就绪的 Pod 也算数，所以在 ReplicaSet 看来仍然是两个。
+              zh-CN: 未就绪的 Pod 也计入副本数，所以在 ReplicaSet 看来仍有两个 Pod。
         experiment:
           actions:
             - &break
@@ -115,7 +115,7 @@ tasks:
     solution: *break
     learned:
       en: The pod is not ready, so the Service leaves it out. That suits a passing problem, such as overload. But a readiness probe repairs nothing.
-      zh-CN: Pod 不再就绪，Service 就不把请求发给它。这适合过载之类的暂时问题，但就绪探针本身什么也修不好。
+      zh-CN: Pod 不再就绪，Service 就不把请求发给它。这适合应对过载之类的暂时问题，但就绪探针本身不会修复故障。
 
   - ask:
       en: A **liveness** probe asks whether the container must be restarted. In `shop.yaml`, add a `livenessProbe` with the same two fields as the `readinessProbe`, and apply it.
@@ -123,7 +123,7 @@ tasks:
     hints:
       - text:
           en: Copy the last three lines with their indentation, and rename the copy to `livenessProbe`.
-          zh-CN: 把最后三行连同缩进复制一份，再把复制出来的那个改名为 `livenessProbe`。
+          zh-CN: 把最后三行连同缩进复制一份，再把复制出的探针改名为 `livenessProbe`。
     wanted:
       en: Ready shop pods with both probes on `/index.html` and port 80, every 3 seconds.
       zh-CN: 网店的 Pod 都已就绪，两种探针都是每 3 秒检查一次 80 端口的 `/index.html`。
@@ -147,7 +147,7 @@ tasks:
       - actions: { apply: shop.yaml, replace: [{ from: readinessProbe, to: livenessProbe }] }
     learned:
       en: The template changed, so the pods are new and have both probes. In place of `httpGet`, any probe can open a port with `tcpSocket`, or run a command with `exec`.
-      zh-CN: 模板变了，所以 Pod 都换成了新的，两种探针都有。除了 `httpGet`，探针还可以用 `tcpSocket` 连接端口，或者用 `exec` 运行命令。
+      zh-CN: 模板变了，所以 Pod 都已更换，新 Pod 带有这两种探针。除了 `httpGet`，探针还可以用 `tcpSocket` 连接端口，或者用 `exec` 运行命令。
 
   - ask:
       en: Remove the page from one pod again, with the same command, and watch until the pod is ready again.
@@ -172,7 +172,7 @@ tasks:
 
   - ask:
       en: The server in `slow.yaml` is healthy, but needs 30 seconds before it listens. It has both probes. Apply it as it is, and watch its pod.
-      zh-CN: '`slow.yaml` 里的服务器没有毛病，只是启动 30 秒后才开始监听。它配了这两种探针。原样应用，观察它的 Pod。'
+      zh-CN: '`slow.yaml` 里的服务器没有毛病，只是启动 30 秒后才开始监听。它配了这两种探针。请原样应用文件，观察 Pod 的状态。'
     predict:
       - ask:
           en: Another server needs 30 seconds to start. It has a readiness probe, and a liveness probe every 3 seconds. When will it be ready?
@@ -196,7 +196,7 @@ tasks:
             right: true
             because:
               en: Three failures take about 9 seconds, and then it has to start over.
-              zh-CN: 失败三次只要 9 秒左右，然后它就得从头再来。
+              zh-CN: 探针失败三次只要 9 秒左右，然后服务器就得从头再来。
         experiment:
           actions:
             - apply: slow.yaml

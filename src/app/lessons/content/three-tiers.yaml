@@ -5,7 +5,7 @@ title:
   zh-CN: 连接三层应用
 about:
   en: Tell a front end where its API is, and the API where its database is. Follow a visit through them, and repair a wrong host and a wrong password.
-  zh-CN: 告诉前端 API 在哪里，告诉 API 数据库在哪里，跟踪一个请求经过各层，修好写错的主机名和密码。
+  zh-CN: 告诉前端 API 在哪里，告诉 API 数据库在哪里，跟踪请求在各层的去向，修好写错的主机名和密码。
 view: apps
 cluster: { behaviorVersion: 7 }
 
@@ -162,7 +162,7 @@ tasks:
               zh-CN: API 服务器拒绝这个文件
             because:
               en: It checks the form of each field, and does not know that this one is an address.
-              zh-CN: 它只检查字段的格式，并不知道这个值是一个地址。
+              zh-CN: API 服务器只检查字段格式，并不知道这个值是一个地址。
           - text:
               en: The pods stay Pending
               zh-CN: Pod 一直处于 Pending
@@ -197,7 +197,7 @@ tasks:
           zh-CN: '写成 `value: http://api:8080`，再点击**应用**。'
     wanted:
       en: Ready pods of `front`, whose `API_URL` has the name and the port of the API’s Service.
-      zh-CN: '`front` 的 Pod 已就绪，且 `API_URL` 写着 API 层 Service 的名字和端口。'
+      zh-CN: '`front` 的 Pod 已就绪，且 `API_URL` 的值是 API 层 Service 的名字和端口。'
     goal:
       - objects:
           kind: pods
@@ -240,11 +240,11 @@ tasks:
       - run: curl http://172.18.0.2:30080/
     learned:
       en: The error came from `front`, but `front` is sound. The visit went on to `api`, whose call to its database failed. The tier that reports an error is often not the one at fault.
-      zh-CN: 错误是 `front` 返回的，但 `front` 本身没有问题。请求已经到了 `api`，是它调用数据库时失败了。报告错误的那一层，往往不是出错的那一层。
+      zh-CN: 错误是 `front` 返回的，但 `front` 本身没有问题。请求已经到了 `api`，但在调用数据库时失败了。报告错误的那一层，往往不是出错的那一层。
 
   - ask:
       en: On the laptop the database was at `localhost`. In a pod, that is the pod itself. Select the red `DB_HOST` on the map to go to its line, enter the right host, and apply.
-      zh-CN: 在笔记本上，数据库就在 `localhost`；而在 Pod 里，`localhost` 指的是 Pod 自己。在视图中选中红色的 `DB_HOST` 跳到对应的行，填上正确的主机名，再应用。
+      zh-CN: 在笔记本上，数据库就在 `localhost`；而在 Pod 里，`localhost` 指的是 Pod 自己。在视图中选中红色的 `DB_HOST`，跳到对应的行，填上正确的主机名，再应用。
     hints:
       - text:
           en: A pod reaches another tier by the name of that tier’s Service. It is at the top of the database’s card.
@@ -276,7 +276,7 @@ tasks:
             replace: [{ from: 'value: localhost', to: 'value: db' }]
     learned:
       en: The host is the Service’s name, which stays the same when the database’s pod is replaced. Variables are read at the start, so the Deployment replaced the API’s pods.
-      zh-CN: 主机名就是 Service 的名字，数据库的 Pod 换了它也不变。环境变量只在启动时读取，所以 Deployment 替换了 API 的 Pod。
+      zh-CN: 主机名就是 Service 的名字，即使数据库的 Pod 换了，这个名字也不变。环境变量只在启动时读取，所以 Deployment 替换了 API 的 Pod。
 
   - ask:
       en: The call now reaches MySQL, which refuses the login. Compare `DB_PASSWORD` in `api.yaml` with the password of the user `shop` in `mysql.yaml`. Repair `api.yaml`, and apply it.
@@ -331,7 +331,7 @@ tasks:
       - run: curl http://172.18.0.2:30080/
     learned:
       en: The visit now passes all three tiers, and MySQL stores it. Any pod of `front` and `api` can serve it, because only the database remembers anything.
-      zh-CN: 现在请求通过了三层，MySQL 记下了这次访问。`front` 和 `api` 的任何一个 Pod 都能处理它，因为只有数据库需要保存数据。
+      zh-CN: 现在请求通过了三层，MySQL 记下了这次访问。`front` 和 `api` 的任何一个 Pod 都能处理请求，因为只有数据库需要保存数据。
 
   - ask:
       en: 'Pods get replaced, for example when a node is drained. Try that on the database, with `$ kubectl delete pod -l app=mysql`'
@@ -362,7 +362,7 @@ tasks:
           zh-CN: 点击上面的地址。次数写在 `mysql:3306` 那一行。
     wanted:
       en: A visit to the shop that the new database stores.
-      zh-CN: 访问一次网店，并由新的数据库保存下来。
+      zh-CN: 访问一次网店，让新的数据库记下这次访问。
     goal: *answered
     solution:
       visit: http://172.18.0.2:30080/
@@ -372,7 +372,7 @@ tasks:
 
 debrief:
   en: A tier finds the next one by the name and port of its Service, and takes its password from a Secret. Kubernetes checks neither, so ready pods do not prove that the tiers are connected, but a visit does.
-  zh-CN: 每一层通过下一层 Service 的名字和端口找到它，并从 Secret 读取密码。Kubernetes 对这两者都不做检查，所以 Pod 就绪并不代表各层已经连通，只有真正发一次请求才能证明。
+  zh-CN: 每一层都通过 Service 的名字和端口找到下一层，并从 Secret 读取密码。Kubernetes 对这两者都不做检查，所以 Pod 就绪并不代表各层已经连通，只有真正发一次请求才能证明。
 ability:
   en: Connect a front end, an API and a database, and find a broken link.
   zh-CN: 把前端、API 和数据库连起来，并找出断开的环节。

@@ -5,7 +5,7 @@ title:
   zh-CN: 在可用区之间保持均衡
 about:
   en: Limit the difference between zones with a topology spread constraint.
-  zh-CN: 用拓扑分布约束限制各可用区之间的差距。
+  zh-CN: 用拓扑分布约束限制各可用区的 Pod 数量差。
 cluster:
   nodes:
     - { name: node-1, zone: zone-a }
@@ -77,7 +77,7 @@ setup:
 tasks:
   - ask:
       en: In `spread.yaml`, `maxSkew` is the difference allowed between zones. Apply it.
-      zh-CN: '`spread.yaml` 里的 `maxSkew` 是各可用区之间允许的差距。应用这个文件。'
+      zh-CN: '`spread.yaml` 里的 `maxSkew` 是各可用区之间允许的 Pod 数量差。应用这个文件。'
     wanted:
       en: The pod `web-4` scheduled, with the file and the other pods unchanged.
       zh-CN: 不改动文件和其他 Pod，让 Pod `web-4` 完成调度。
@@ -88,13 +88,13 @@ tasks:
     predict:
       - ask:
           en: 'Each node runs one web pod. node-1 and node-2 are in zone-a; node-3, the fullest, is in zone-b. You will add a web pod with `maxSkew: 1`, a limit on how uneven the zones may be. Where does it end up?'
-          zh-CN: '每个节点上各有一个 web Pod。node-1 和 node-2 在 zone-a，最满的 node-3 在 zone-b。接下来你要再加一个 web Pod，用 `maxSkew: 1` 限制可用区之间的不均衡程度。它最后会在哪里？'
+          zh-CN: '每个节点上各有一个 web Pod。node-1 和 node-2 在 zone-a，最满的 node-3 在 zone-b。接下来你要再加一个 web Pod，用 `maxSkew: 1` 限制可用区之间的不均衡程度。这个 Pod 最后会在哪里？'
         options:
           - text: node-1
             at: nodes//node-1
             because:
               en: It has more room, and between nodes the difference would be only 1. But this rule adds up the pods of a whole zone.
-              zh-CN: 它剩余资源更多，按节点算也只差 1 个，但这条规则统计的是整个可用区的 Pod。
+              zh-CN: 这个节点剩余资源更多，按节点算也只差 1 个 Pod，但这条规则统计的是整个可用区的 Pod。
           - text:
               en: Pending, at the scheduler
               zh-CN: 留在调度器，一直 Pending
@@ -111,11 +111,11 @@ tasks:
         experiment: { actions: *fourth, goal: *placed }
     learned:
       en: In zone-a the pod would make 3 against 1 in zone-b, a skew of 2. Only zone-b is allowed.
-      zh-CN: 如果放进 zone-a，两个可用区就是 3 比 1，相差 2 个。所以只能去 zone-b。
+      zh-CN: 如果放进 zone-a，两个可用区就是 3 比 1，相差 2 个。所以新 Pod 只能去 zone-b。
 
   - ask:
       en: Each zone now has two web pods, and node-3 has no room for more. Add two more with the same rule, such as `web-5` and then `web-6`, and follow the decisions.
-      zh-CN: 现在每个可用区都有两个 web Pod，node-3 已经放不下更多了。用同样的规则再先后添加两个，比如 `web-5` 和 `web-6`，并观察决策。
+      zh-CN: 现在每个可用区都有两个 web Pod，node-3 已经放不下更多了。用同样的规则再依次添加两个 Pod，比如 `web-5` 和 `web-6`，并观察决策。
     view: { name: scheduling, select: pods/default/web-4 }
     wanted:
       en: Two more web pods, which differ from `web-4` only in their names.
@@ -185,11 +185,11 @@ tasks:
         - { from: DoNotSchedule, to: ScheduleAnyway }
     learned:
       en: 'It has a node. The constraint is now a score: it favours the zone with fewer web pods, but rejects no node. zone-b is full, so the pod goes to zone-a anyway.'
-      zh-CN: 它分到节点了。这条约束现在只用来打分：偏向 web Pod 较少的可用区，但不排除任何节点。zone-b 已经满了，所以 Pod 还是去了 zone-a。
+      zh-CN: Pod 分到节点了。这条约束现在只用来打分：优先选择 web Pod 较少的可用区，但不排除任何节点。zone-b 已经满了，所以 Pod 还是去了 zone-a。
 
 debrief:
   en: A spread constraint limits the difference between zones, not the number of pods in one. `DoNotSchedule` makes it a filter, and `ScheduleAnyway` a score.
-  zh-CN: 拓扑分布约束限制的是可用区之间的差距，而不是每个可用区的数量。`DoNotSchedule` 让它用于过滤，`ScheduleAnyway` 让它用于打分。
+  zh-CN: 拓扑分布约束限制的是可用区之间的差距，而不是每个可用区的 Pod 数量。设为 `DoNotSchedule` 时约束用于过滤，设为 `ScheduleAnyway` 时用于打分。
 ability:
   en: Spread replicas evenly over zones.
   zh-CN: 把副本均匀地分布到各个可用区。

@@ -42,13 +42,13 @@ setup:
 tasks:
   - ask:
       en: 'etcd keeps three copies of the state, with one leader and two followers. Stop a follower, such as etcd-1: “Faults”, then “Stop a control plane component”. Then scale `web` to four.'
-      zh-CN: etcd 把状态存了三份：一个领导者，两个跟随者。停掉一个跟随者，比如 etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个。
+      zh-CN: etcd 把状态存了三份：一个领导者，两个跟随者。停掉一个跟随者，比如 etcd-1：“故障”→“停止控制平面的组件”。然后把 `web` 扩容到四个副本。
     hints:
       - &other
         when: { output: { of: "kubectl get componentstatuses -o 'jsonpath={.items[*].conditions[*].status}'", matches: '^(True )?False' } }
         text:
           en: You have stopped a component that is not a member of etcd. Start it again, and choose one whose name begins with `etcd`.
-          zh-CN: 你停掉的组件不是 etcd 的成员。请重新启动它，再选一个名字以 `etcd` 开头的。
+          zh-CN: 你停掉的组件不是 etcd 的成员。请重新启动它，再选一个名字以 `etcd` 开头的组件。
       - when: &lostLeader
           any:
             - fault: { type: componentStop, component: etcd/etcd-2 }
@@ -60,7 +60,7 @@ tasks:
           zh-CN: 你停掉的是原来的领导者 etcd-2，或者两个跟随者都停过了，这是后面的任务。请点击“撤销”，只停掉一个不带星号的成员。
       - text:
           en: Stop the member first, so that the write has to do without it.
-          zh-CN: 先停掉这个成员，再看少了它写入能否完成。
+          zh-CN: 先停掉这个成员，再看写入是否仍能完成。
       - text:
           en: Type `$ kubectl scale deployment web --replicas=4`
           zh-CN: 输入 `$ kubectl scale deployment web --replicas=4`
@@ -91,7 +91,7 @@ tasks:
           - run: kubectl scale deployment web --replicas=4
     learned:
       en: The members agree through **Raft**, a consensus algorithm. The leader adds each write to a log and sends it to the followers. The write is committed once a quorum, more than half of the members, has it.
-      zh-CN: 成员之间靠共识算法 **Raft** 达成一致：领导者把每次写入追加到日志，再发给跟随者。只要达到法定人数（quorum），即过半的成员存下了它，写入就算提交。
+      zh-CN: 成员之间靠共识算法 **Raft** 达成一致：领导者把每次写入追加到日志，再发给跟随者。只要达到法定人数（quorum），即过半的成员保存了这次写入，就算提交成功。
 
   - ask:
       en: Start the stopped member again, and watch it catch up.
@@ -110,11 +110,11 @@ tasks:
       fault: { type: componentStart, component: etcd/etcd-1 }
     learned:
       en: The leader sent it the log entries it had missed. All three members are in sync again.
-      zh-CN: 领导者把它错过的日志补发给了它。现在三个成员又完全一致了。
+      zh-CN: 领导者向该成员补发了缺失的日志。现在三个成员又完全一致了。
 
   - ask:
       en: Now stop the leader, marked with a star. To see the votes, open the “Overview” menu and choose Messages.
-      zh-CN: 现在停掉领导者，就是带星号的那个。想看投票过程，可以打开“概要”菜单，切换到消息级别。
+      zh-CN: 现在停掉领导者，就是带星号的那个成员。想看投票过程，可以打开“概要”菜单，切换到消息级别。
     hints:
       - *other
       - when:
@@ -159,13 +159,13 @@ tasks:
         right: true
         because:
           en: An election ends well before a request times out. But a write that went to the old leader, in the second or two before anyone noticed that it was gone, is lost and must be retried.
-          zh-CN: 选举很快就会结束，请求不至于超时。不过，在其他成员发现旧领导者停止之前的一两秒里，转发给它的写入会丢失，需要重试。
+          zh-CN: 选举很快就会结束，请求不至于超时。不过，在其他成员发现旧领导者停止之前的一两秒里，转发给旧领导者的写入会丢失，需要重试。
       - text:
           en: It fails at once with an error
           zh-CN: 立刻报错，写入失败
         because:
           en: The request is held while there is no leader. It fails only if none is elected before it times out.
-          zh-CN: 没有领导者时，请求会先等着。只有到超时还没选出领导者，它才会失败。
+          zh-CN: 没有领导者时，请求会先等着。只有到超时还没选出领导者，请求才会失败。
     experiment:
       # The cluster counts as idle 12 seconds after a write, so the next write arrives just after etcd-2 starts, before a leader is elected.
       actions:
@@ -182,24 +182,24 @@ tasks:
 
   - ask:
       en: One of the three is down. Stop another one. Then try to list the pods.
-      zh-CN: 三个已经少了一个。再停一个，然后试着列出 Pod。
+      zh-CN: 三个成员已经少了一个。再停一个，然后试着列出 Pod。
     predict:
       - ask:
           en: You are about to stop a second member of etcd. The last one has a full copy of the data. What can kubectl still do then?
-          zh-CN: 接下来你要再停掉一个 etcd 成员。剩下的那个有完整的数据。到时 kubectl 还能做什么？
+          zh-CN: 接下来你要再停掉一个 etcd 成员。剩下的那个成员有完整的数据。到时 kubectl 还能做什么？
         options:
           - text:
               en: Read and write, as the last one will lead
               zh-CN: 读写都行，剩下的那个会当领导者
             because:
               en: It needs two votes to lead. The stopped members still count towards the total of three.
-              zh-CN: 当领导者需要两票。停掉的成员仍然计入总数三个。
+              zh-CN: 当领导者需要两票。停掉的成员仍计入总数，总数还是三个。
           - text:
               en: Read objects, but not change them
               zh-CN: 能读取对象，但不能修改
             because:
               en: An ordinary read must return the latest data. A member alone cannot know whether the other two have gone on without it.
-              zh-CN: 普通的读取必须返回最新的数据。孤立的成员无从知道另外两个是否撇下它继续写入了。
+              zh-CN: 普通的读取必须返回最新的数据。孤立的成员无从知道另外两个成员是否又写入了新数据。
           - text:
               en: Neither read nor write
               zh-CN: 既不能读，也不能写
@@ -225,7 +225,7 @@ tasks:
           zh-CN: 输入 `$ kubectl get pods`，等它返回。
     wanted:
       en: Two members of etcd stopped, and after that a kubectl command.
-      zh-CN: etcd 停止两个成员，之后再运行一条 kubectl 命令。
+      zh-CN: 停止 etcd 的两个成员，之后再运行一条 kubectl 命令。
     steps:
       - text:
           en: Stop a second member of etcd
@@ -245,11 +245,11 @@ tasks:
       - run: kubectl get pods
     learned:
       en: 'One member is not a quorum, so it commits nothing, and kubectl’s requests time out. But all pods keep running: kubelets do not need etcd for that.'
-      zh-CN: 一个成员达不到法定人数，什么都提交不了，kubectl 的请求都会超时。但所有 Pod 照常运行，kubelet 运行它们不需要 etcd。
+      zh-CN: 只剩一个成员时达不到法定人数，什么都提交不了，kubectl 的请求都会超时。但所有 Pod 照常运行，因为 kubelet 运行 Pod 不需要 etcd。
 
   - ask:
       en: 'Start one of the two stopped members. Then check that writes work again: scale `web` to five.'
-      zh-CN: 在停掉的两个成员中启动一个。然后确认写入已经恢复：把 `web` 扩容到五个。
+      zh-CN: 启动两个已停止成员中的一个。然后确认写入已经恢复：把 `web` 扩容到五个副本。
     hints:
       - text:
           en: “Faults”, then “Start a control plane component”.
@@ -281,7 +281,7 @@ tasks:
 
 debrief:
   en: With Raft, etcd elects a leader and commits a write once a majority has it. Three members therefore survive the loss of one, and five the loss of two.
-  zh-CN: etcd 用 Raft 选出领导者，过半的成员存下一次写入后才提交。所以三个成员可以坏一个，五个成员可以坏两个。
+  zh-CN: etcd 用 Raft 选出领导者，每次写入都要由过半的成员保存后才提交。所以三个成员可以坏一个，五个成员可以坏两个。
 ability:
   en: Say how many members etcd can lose, and why.
   zh-CN: 说出 etcd 最多能失去几个成员，以及原因。

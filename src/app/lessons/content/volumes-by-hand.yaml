@@ -78,7 +78,7 @@ tasks:
           zh-CN: StorageClass 没有 `spec`，这两个字段都与 `metadata` 对齐。
     wanted:
       en: A StorageClass `manual` with both values. One with other values must be deleted first.
-      zh-CN: 名为 `manual` 的 StorageClass 带有这两个值。如果它已有别的值，要先删除。
+      zh-CN: 名为 `manual` 的 StorageClass 带有这两个值。如果已设为别的值，要先删除再重建。
     goal:
       objects:
         kind: storageclass
@@ -89,11 +89,11 @@ tasks:
       replace: [{ from: "manual\n", to: "manual\nprovisioner: kubernetes.io/no-provisioner\nvolumeBindingMode: WaitForFirstConsumer\n" }]
     learned:
       en: 'This class creates no volumes: an administrator writes them. It binds a claim only once a pod uses it, so that the scheduler can choose the node and the disk together.'
-      zh-CN: 这个 StorageClass 不会自动制备卷，卷要由管理员来写。它还会等到有 Pod 使用 PVC 时才绑定，好让调度器把节点和磁盘一起选定。
+      zh-CN: 这个 StorageClass 不会自动制备卷，卷要由管理员来写。另外，PVC 要等到有 Pod 使用时才会绑定，好让调度器把节点和磁盘一起选定。
 
   - ask:
       en: '`diary.yaml` has a claim for 1Gi of this class, and a pod that writes a line to it at each start. Apply it.'
-      zh-CN: '`diary.yaml` 里有一个 PVC，向这个 StorageClass 申领 1Gi；还有一个 Pod，每次启动都往卷里写一行。应用它。'
+      zh-CN: '`diary.yaml` 里有一个 PVC，向这个 StorageClass 申领 1Gi；还有一个 Pod，每次启动都往卷里写一行。请应用这个文件。'
     wanted:
       en: The claim `book` and the pod `diary`, before any volume exists.
       zh-CN: 在还没有任何卷的时候，创建 PVC `book` 和 Pod `diary`。
@@ -104,11 +104,11 @@ tasks:
       apply: diary.yaml
     learned:
       en: The claim and the pod are both Pending. Kubernetes does not look for disks on its nodes. It knows only those that a PersistentVolume describes.
-      zh-CN: PVC 和 Pod 都停在 Pending。Kubernetes 不会自己去节点上找磁盘，它只认写成持久卷（PV）的磁盘。
+      zh-CN: PVC 和 Pod 都停在 Pending。Kubernetes 不会自己去节点上找磁盘，只会使用已定义为持久卷（PV）的磁盘。
 
   - ask:
       en: '`volume.yaml` says where the disk is. Under `spec`, add what it offers: a `capacity.storage` of `5Gi`, and the same `storageClassName` and `accessModes` as the claim. Apply it.'
-      zh-CN: '`volume.yaml` 已经写明磁盘在哪里。在 `spec` 下补上它能提供什么：`capacity.storage` 为 `5Gi`，`storageClassName` 和 `accessModes` 与 PVC 的相同。然后应用。'
+      zh-CN: '`volume.yaml` 已经写明磁盘在哪里。在 `spec` 下补上卷的规格：`capacity.storage` 为 `5Gi`，`storageClassName` 和 `accessModes` 与 PVC 的相同。然后应用。'
     predict:
       - ask:
           en: The claim asks for 1Gi. You are about to write a PersistentVolume of 5Gi in its class. What will the claim get?
@@ -126,7 +126,7 @@ tasks:
               zh-CN: 1Gi，剩下的 4Gi 留给别人
             because:
               en: A volume is never divided. One claim gets all of it.
-              zh-CN: 卷不会被拆分，它整个归一个 PVC 所有。
+              zh-CN: 卷不会被拆分，只能整个归一个 PVC 所有。
           - text:
               en: Nothing, as the sizes differ
               zh-CN: 什么也得不到，因为大小不同
@@ -160,7 +160,7 @@ tasks:
       - actions: { apply: volume.yaml, replace: [*fields, { from: "  storageClassName: manual\n", to: '' }] }
     learned:
       en: Class, access mode and size all fit, so the claim is Bound. It asked for 1Gi and got the whole 5Gi. The volume’s `nodeAffinity` brought the pod to node-2.
-      zh-CN: StorageClass、访问模式和容量都符合，PVC 就绑定了。它申领的是 1Gi，得到的是整个 5Gi。卷的 `nodeAffinity` 把 Pod 带到了 node-2。
+      zh-CN: StorageClass、访问模式和容量都符合，PVC 就绑定了。PVC 申领的是 1Gi，得到的是整个 5Gi。卷的 `nodeAffinity` 把 Pod 带到了 node-2。
 
   - ask:
       en: 'Delete the pod and the claim, and watch the volume: `$ kubectl delete -f diary.yaml`'
@@ -168,7 +168,7 @@ tasks:
     hints:
       - text:
           en: '`-f` deletes every object that the file names. Leave the volume alone.'
-          zh-CN: '`-f` 会删除文件里写到的所有对象。卷不要删。'
+          zh-CN: '`-f` 会删除文件里写到的所有对象。请不要删除卷。'
     wanted:
       en: The pod and the claim deleted, and the volume left alone.
       zh-CN: Pod 和 PVC 都已删除，卷保持不动。
@@ -199,14 +199,14 @@ tasks:
 
   - ask:
       en: 'You know that the data is yours. Free the volume by removing that field: `$ kubectl patch pv disk -p ''{"spec":{"claimRef":null}}''`'
-      zh-CN: 你清楚这些数据就是自己的。去掉这个字段，让卷重新可用：`$ kubectl patch pv disk -p '{"spec":{"claimRef":null}}'`
+      zh-CN: 既然确定这些数据是自己的，就可以去掉这个字段，让卷重新可用：`$ kubectl patch pv disk -p '{"spec":{"claimRef":null}}'`
     hints:
       - text:
           en: A patch changes only the fields that it names, and `null` removes one. Keep both kinds of quotes.
           zh-CN: 补丁只改动它写到的字段，`null` 表示删除该字段。单引号和双引号都不能少。
     wanted:
       en: The volume `disk` bound again, and `diary` Running on it.
-      zh-CN: 卷 `disk` 再次绑定，`diary` 挂载它并正常运行。
+      zh-CN: 卷 `disk` 再次绑定，`diary` 挂载该卷并正常运行。
     goal:
       - objects: { kind: pv, name: disk, where: { status.phase: Bound } }
       - objects: { kind: pod, name: diary, where: { status.phase: Running } }
@@ -215,12 +215,12 @@ tasks:
       run: kubectl patch pv disk -p '{"spec":{"claimRef":null}}'
     learned:
       en: 'The volume is Bound again, and the new pod found the old line: `kubectl logs diary`. For another user, you would empty the disk first.'
-      zh-CN: 卷重新绑定了，新 Pod 也读到了以前写的那一行：`kubectl logs diary`。如果要交给别人用，应当先清空磁盘。
+      zh-CN: 卷重新绑定了，新 Pod 也读到了以前写的那一行：`kubectl logs diary`。如果要把卷交给别人用，应当先清空磁盘。
 
 debrief:
   en: Without a provisioner, you write a PersistentVolume for each disk, and a claim binds to one whose class, access mode and size fit. With Retain, the volume outlives its claim and stays Released until you free it.
-  zh-CN: 没有制备器时，每块磁盘都要手写一个持久卷，PVC 会绑定到 StorageClass、访问模式和容量都合适的那个。使用 Retain 时，PVC 删除后卷仍然保留，并停在 Released，直到你手动处理。
+  zh-CN: 没有制备器时，每块磁盘都要手写一个持久卷，PVC 会绑定到 StorageClass、访问模式和容量都合适的卷。使用 Retain 时，PVC 删除后卷仍然保留，并停在 Released，直到你手动处理。
 ability:
   en: Offer a disk as a PersistentVolume, and bind a claim to it.
-  zh-CN: 把磁盘做成 PersistentVolume，并让 PVC 绑定它。
+  zh-CN: 把磁盘定义为 PersistentVolume，并与 PVC 绑定。
 docs: /docs/concepts/storage/persistent-volumes/

@@ -60,7 +60,7 @@ tasks:
           zh-CN: 发请求的命令是 `$ kubectl exec client -- wget -qO- -T 3 web`
     wanted:
       en: A `wget` from `client` to `web` that gets an answer.
-      zh-CN: 从 `client` 用 `wget` 访问 `web` 并得到响应。
+      zh-CN: 在 `client` 里用 `wget` 访问 `web` 并得到响应。
     goal:
       ran: { command: wget, output: { contains: Hello } }
     solution:
@@ -75,7 +75,7 @@ tasks:
     predict:
       - ask:
           en: Weave joins the bridges of all three nodes, as if they were one switch. You will list the routes of node-1. How many lead to pods?
-          zh-CN: Weave 把三个节点的网桥连在一起，就像一台交换机。接下来你要列出 node-1 的路由，其中通往 Pod 的有几条？
+          zh-CN: Weave 把三个节点的网桥连在一起，就像一台交换机。接下来你要列出 node-1 的路由，其中通往 Pod 的路由有几条？
         options:
           - text:
               en: One for each node
@@ -116,7 +116,7 @@ tasks:
       run: ssh node-1 ip route
     learned:
       en: 'All pods are in one subnet, so they reach each other like neighbours on a switch. The project is archived: new clusters use another plugin.'
-      zh-CN: 所有 Pod 都在同一个子网里，彼此就像接在同一台交换机上。这个项目已经归档，新集群会使用别的插件。
+      zh-CN: 所有 Pod 都在同一个子网里，彼此就像接在同一台交换机上。Weave 项目已经归档，新集群会使用别的插件。
 
 debrief:
   en: 'Weave puts all pods into one flat subnet, and tunnels between the nodes’ bridges. Plugins differ in their wiring, but to a pod they all offer the same thing: a way to every other pod.'

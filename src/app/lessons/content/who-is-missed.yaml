@@ -66,7 +66,7 @@ tasks:
           zh-CN: 输入 `$ curl http://203.0.113.2`
     wanted:
       en: The controller manager stopped, and a `curl` to 203.0.113.2.
-      zh-CN: 控制器管理器已停止，并用 `curl` 访问 203.0.113.2。
+      zh-CN: 停止控制器管理器后，用 `curl` 访问 203.0.113.2。
     steps:
       - text:
           en: Stop the controller manager
@@ -86,11 +86,11 @@ tasks:
       - run: curl http://203.0.113.2
     learned:
       en: The servers respond as before. The control plane manages workloads; it does not run them.
-      zh-CN: 它们照常响应。控制平面负责管理工作负载，并不亲自运行它们。
+      zh-CN: Web 服务器照常响应。控制平面负责管理工作负载，并不负责运行。
 
   - ask:
       en: Now scale `web` to five.
-      zh-CN: 现在把 `web` 扩容到五个。
+      zh-CN: 现在把 `web` 扩容到五个副本。
     predict:
       - ask:
           en: The controller manager is stopped. You are about to scale `web` from three pods to five. What happens?
@@ -165,11 +165,11 @@ tasks:
       fault: { type: componentStart, component: kube-controller-manager }
     learned:
       en: 'It did not need to be told what it had missed: it compares desired and current state and makes up the difference. First it waited for the old process’s leader Lease to expire, so that two are never active at once.'
-      zh-CN: 不必告诉它停止期间发生了什么：它会比较期望状态与当前状态，补上差额。在那之前，它先等旧进程的 Lease 到期，这样就不会有两个实例同时工作。
+      zh-CN: 控制器管理器不必知道停止期间发生了什么，它会比较期望状态与当前状态，补上差额。在那之前，它会先等旧进程的 Lease 到期，这样就不会有两个实例同时工作。
 
   - ask:
       en: 'Now stop the API server itself. Then try both: list the pods with kubectl, and request `http://203.0.113.2` with curl.'
-      zh-CN: 现在停掉 API 服务器本身。然后两样都试试：用 kubectl 列出 Pod，用 curl 访问 `http://203.0.113.2`。
+      zh-CN: 现在停掉 API 服务器本身。然后分别试试：用 kubectl 列出 Pod，用 curl 访问 `http://203.0.113.2`。
     hints:
       - text:
           en: “Faults”, then “Stop a control plane component”.
@@ -179,7 +179,7 @@ tasks:
           zh-CN: 先输入 `$ kubectl get pods`，再输入 `$ curl http://203.0.113.2`
     wanted:
       en: The API server stopped, and then both a kubectl command and a `curl`.
-      zh-CN: API 服务器已停止，之后 kubectl 命令和 `curl` 各试一次。
+      zh-CN: 停止 API 服务器后，kubectl 命令和 `curl` 各试一次。
     steps:
       - text:
           en: Stop the API server

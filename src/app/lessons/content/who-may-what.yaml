@@ -30,10 +30,10 @@ setup:
 tasks:
   - ask:
       en: 'A program needs to monitor the pods here. Give it a service account: `kubectl create serviceaccount robot`'
-      zh-CN: 要让一个程序监控这里的 Pod。先给它一个服务账号：`kubectl create serviceaccount robot`
+      zh-CN: 有个程序要监控这里的 Pod。先为它创建一个服务账号：`kubectl create serviceaccount robot`
     wanted:
       en: A service account named `robot`.
-      zh-CN: 一个名为 `robot` 的服务账号。
+      zh-CN: 已创建名为 `robot` 的服务账号。
     clues:
       objects: { kind: serviceaccount, name: robot }
     goal:
@@ -106,7 +106,7 @@ tasks:
       - run: kubectl auth can-i list pods --as=system:serviceaccount:default:robot
     learned:
       en: Role-based access control (RBAC) only grants permissions, and has no deny rules. Without a matching rule, a request stops at the Authorize stage.
-      zh-CN: 基于角色的访问控制（RBAC）只授予权限，没有拒绝规则。找不到匹配的规则，请求就止步于鉴权阶段。
+      zh-CN: 基于角色的访问控制（RBAC）只授予权限，没有拒绝规则。找不到匹配的规则，请求就会在鉴权阶段被拒绝。
 
   - ask:
       en: A Role lists what is allowed. Complete `reader.yaml` so that it allows `get`, `list` and `watch` on `pods`, and apply it.
@@ -121,14 +121,14 @@ tasks:
                 - objects: { kind: role, name: reader, where: { 'rules[*].verbs[*]': watch } }
         text:
           en: '`verbs` lacks one of `get`, `list` and `watch`. The API server accepts any word there, so check the spelling too.'
-          zh-CN: '`verbs` 里没有写全 `get`、`list` 和 `watch`。这里写什么词 API 服务器都接受，所以也要检查拼写。'
+          zh-CN: '`verbs` 里没有写全 `get`、`list` 和 `watch`。API 服务器不会校验这里写的词，所以也要检查拼写。'
       - text:
           en: '`resources` names the kinds of object, and `verbs` what may be done with them.'
           zh-CN: '`resources` 写对象的类型，`verbs` 写允许对它们做什么。'
       - when: { objects: { kind: role, name: reader, where: { 'rules[0].resources[0]': { not: pods } } } }
         text:
           en: 'A resource is written as in its URL: `pods`, plural and in lower case.'
-          zh-CN: 资源要按 URL 里的写法：`pods`，小写复数。
+          zh-CN: 资源名要采用 URL 里的写法：`pods`，小写复数。
       - text:
           en: 'Write `resources: [pods]` and `verbs: [get, list, watch]`.'
           zh-CN: '写成 `resources: [pods]` 和 `verbs: [get, list, watch]`。'
@@ -151,7 +151,7 @@ tasks:
             - { from: 'verbs: []', to: 'verbs: [get, list, wacth]' }
     learned:
       en: A Role says what is allowed in one namespace, but not for whom, so by itself it gives the robot nothing. The API group `""` is that of pods; Deployments are in `apps`.
-      zh-CN: Role 只说明在一个命名空间里允许做什么，不说明允许谁来做，所以光有它，robot 还得不到权限。API 组 `""` 是 Pod 所在的组；Deployment 在 `apps` 组。
+      zh-CN: Role 只说明在一个命名空间里允许做什么，不说明允许谁来做，所以光有 Role，robot 还得不到权限。API 组 `""` 是 Pod 所在的组；Deployment 在 `apps` 组。
 
   - ask:
       en: Create a RoleBinding, with any name, that gives the Role `reader` to the service account `default:robot`.
@@ -160,7 +160,7 @@ tasks:
       - when: { output: { of: 'kubectl auth can-i delete pods --as=system:serviceaccount:default:robot', equals: 'yes' } }
         text:
           en: The robot may also delete pods. Delete any binding that gives it another role, and keep only the three verbs in `reader`.
-          zh-CN: robot 现在还能删除 Pod。请删掉授予它其他角色的绑定，并且 `reader` 里只保留那三个动词。
+          zh-CN: robot 现在还能删除 Pod。请删掉授予该账号其他角色的绑定，并在 `reader` 里只保留那三个动词。
       - when: { objects: { kind: role, name: reader, where: { 'rules[*].apiGroups[*]': { not: '' } } } }
         text:
           en: 'Pods are in the core API group. Write `apiGroups: [""]` in `reader.yaml`, and apply it.'
@@ -199,11 +199,11 @@ tasks:
           - run: kubectl create rolebinding robot --clusterrole=edit --serviceaccount=default:robot
     learned:
       en: 'It can now read pods, but not change them: `kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`'
-      zh-CN: 现在它可以读取 Pod，但不能修改：`kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`
+      zh-CN: 现在 robot 可以读取 Pod，但不能修改：`kubectl auth can-i delete pods --as=system:serviceaccount:default:robot`
 
 debrief:
   en: The API server denies whatever no rule allows. A Role lists verbs on resources, and a RoleBinding gives it to a user or a service account in one namespace.
-  zh-CN: 没有规则允许的请求，API 服务器一律拒绝。Role 列出可以对哪些资源做哪些操作，RoleBinding 在一个命名空间内把它授予用户或服务账号。
+  zh-CN: 没有规则允许的请求，API 服务器一律拒绝。Role 列出可以对哪些资源做哪些操作，RoleBinding 在一个命名空间内把 Role 授予用户或服务账号。
 ability:
   en: Give an account just the permissions that it needs.
   zh-CN: 只给账号授予它需要的权限。

@@ -93,7 +93,7 @@ setup:
 tasks:
   - ask:
       en: In the **Apps** view, the shield button, **Will it survive?**, plays each failure in a copy of the cluster. Run it. Open the row that lost data. In which directory does MySQL keep its files?
-      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，它会在集群副本里把每种故障模拟一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
+      zh-CN: 在**对象**视图里点击盾牌按钮**扛得住吗？**，系统会在集群副本里把每种故障模拟一遍。展开丢了数据的那一行：MySQL 把文件存在哪个目录？
     predict:
       - ask:
           en: In this shop, `web` stores each visit in `mysql`. Read `mysql.yaml`. What would it cost if the pod of `mysql` were deleted?
@@ -105,7 +105,7 @@ tasks:
             right: true
             because:
               en: The file has a claim, but no pod mounts it. MySQL writes inside its container.
-              zh-CN: 文件里虽然有 PVC，却没有 Pod 挂载它，MySQL 写的是容器里的目录。
+              zh-CN: 文件里虽然有 PVC，却没有 Pod 挂载它，MySQL 把数据写在了容器里。
           - text:
               en: Some visits, but the claim keeps the data
               zh-CN: 部分请求失败，但 PVC 保住了数据
@@ -137,7 +137,7 @@ tasks:
               zh-CN: 没有损失，旧 Pod 会等着
             because:
               en: It waits only until the new pod counts as ready, which without a probe is at once.
-              zh-CN: 它只等到新 Pod 就绪为止；没有探针时，新 Pod 启动即就绪。
+              zh-CN: 旧 Pod 只等到新 Pod 就绪为止；没有探针时，新 Pod 启动即就绪。
           - text:
               en: The shop stays down
               zh-CN: 网店一直无法访问
@@ -159,11 +159,11 @@ tasks:
       answer: { is: [/var/lib/mysql, /var/lib/mysql/] }
     learned:
       en: Red rows did not heal, or lost data. Amber ones healed after some visits had failed. Your own cluster has not changed, and **Watch** plays any row step by step.
-      zh-CN: 红色的行要么没能恢复，要么丢了数据；黄色的行有部分请求失败，随后自行恢复。你自己的集群没有任何变化，点击**观看**可以逐步播放任何一行。
+      zh-CN: 红色的行表示应用没能恢复或丢了数据；黄色的行表示有部分请求失败，随后应用自行恢复。你自己的集群没有任何变化，点击**观看**可以逐步播放任何一行。
 
   - ask:
       en: Lost data is the worst result, so begin there. Change `mysql.yaml` so that the data outlives the pod, and apply it.
-      zh-CN: 丢数据是最坏的结果，就从它开始。修改 `mysql.yaml`，让数据不随 Pod 消失，然后应用。
+      zh-CN: 丢数据是最坏的结果，先解决这个问题。修改 `mysql.yaml`，让数据不随 Pod 消失，然后应用。
     view: apps
     hints:
       - text:
@@ -242,11 +242,11 @@ tasks:
         fails: 1
     learned:
       en: It took all three. A second replica answers meanwhile, the probe keeps visits from a pod that is starting, and the pause lets traffic move away from a pod before it stops.
-      zh-CN: 三样缺一不可：第二个副本在替换期间继续响应；探针不让请求发到还在启动的 Pod 上；preStop 等待让流量先撤走，Pod 再停止。
+      zh-CN: 三样缺一不可：第二个副本在替换期间继续响应；探针不让请求发到还在启动的 Pod 上；preStop 的等待则让 Pod 在流量撤走后才停止。
 
   - ask:
       en: Simulate the failures again. One node that loses power still brings the shop down for good. **Watch** that row, and then come back. Why does the shop not recover?
-      zh-CN: 再模拟一次这些故障。仍有一个节点，它一断电网店就再也起不来。点击那一行的**观看**，看完再回来：网店为什么没能恢复？
+      zh-CN: 再模拟一次这些故障。仍有一个节点一旦断电，网店就无法恢复。点击那一行的**观看**，看完再回来：网店为什么没能恢复？
     options:
       - text:
           en: The disk stays attached to the lost node
@@ -279,7 +279,7 @@ tasks:
         - objects: { kind: pvc, name: data, where: { status.phase: Bound } }
     learned:
       en: No line in these files cures that. It takes a replicated or managed database. The other red row, the crowd, needs an **autoscaler**, which adds pods under load and has a lesson of its own.
-      zh-CN: 这个问题改这两个文件是解决不了的，得用带复制的数据库或托管数据库。另一个红色的行是访客暴增，这需要**自动扩缩器**按负载增加 Pod，有专门的一课来讲。
+      zh-CN: 只改这两个文件解决不了这个问题，得用支持复制的数据库或托管数据库。另一个红色的行对应访客暴增，这需要**自动扩缩器**按负载增加 Pod，有专门的一课来讲。
 
 debrief:
   en: Ready pods show that an application works now, and only a failure shows whether it survives. Keep data in a claim, give a web server a second replica, a readiness probe and a pause before it stops, and know which risks remain.

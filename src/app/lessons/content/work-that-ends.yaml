@@ -49,7 +49,7 @@ tasks:
       zh-CN: '`letters.yaml` 里有一个 Job，它的每个 Pod 写一封信。把它改成一共写五封、每次同时写两封。应用后一直观察，直到全部写完。'
     wanted:
       en: A Job `letters` with five succeeded pods, run two at a time from its start.
-      zh-CN: 名为 `letters` 的 Job 从一开始就每次运行两个 Pod，共成功五个。
+      zh-CN: 名为 `letters` 的 Job 从一开始就每次运行两个 Pod，共有五个 Pod 成功。
     goal:
       objects: { kind: job, name: letters, where: { spec.parallelism: 2, status.succeeded: 5, metadata.generation: 1 } }
     clues:
@@ -58,13 +58,13 @@ tasks:
       - when: { objects: { kind: job, name: letters, where: { spec.completions: 5, spec.parallelism: 2, metadata.generation: { min: 2 } } } }
         text:
           en: The numbers are right now, but the Job did not start with them. Run `$ kubectl delete job letters`, and apply the file again.
-          zh-CN: 数字现在对了，但这个 Job 启动时用的是别的值。请运行 `$ kubectl delete job letters`，再应用一次文件。
+          zh-CN: 现在的值是对的，但这个 Job 启动时用的是别的值。请运行 `$ kubectl delete job letters`，再应用一次文件。
       - when:
           - objects: { kind: job, name: letters }
           - not: { objects: { kind: job, name: letters, where: { spec.completions: 5, spec.parallelism: 2 } } }
         text:
           en: This Job’s numbers are not the task’s, and its `completions` cannot be changed. To start again, run `$ kubectl delete job letters`.
-          zh-CN: 这个 Job 的数字与任务要求的不符，而且 `completions` 不能修改。要重来，先运行 `$ kubectl delete job letters`。
+          zh-CN: 这个 Job 的设置与任务要求的不符，而且 `completions` 不能修改。要重来，先运行 `$ kubectl delete job letters`。
       - text:
           en: One field counts the successes, and one the pods that run at once.
           zh-CN: 一个字段是需要成功的次数，另一个是同时运行的 Pod 数。
@@ -83,11 +83,11 @@ tasks:
           - { apply: letters.yaml, replace: [{ from: 'parallelism: 1', to: 'parallelism: 2' }] }
     learned:
       en: In a Deployment, every container would have been restarted. A Job leaves a successful pod alone and starts the next, until it has five completions.
-      zh-CN: 换成 Deployment，容器一结束就会被重启。Job 则让成功的 Pod 就此结束，再开始下一个，直到成功五个。
+      zh-CN: 换成 Deployment，容器一结束就会被重启。Job 则让成功的 Pod 就此结束，再启动下一个，直到有五个 Pod 成功。
 
   - ask:
       en: The five pods are still listed, as Completed. Read the log of one of them.
-      zh-CN: 那五个 Pod 还列在那里，状态是 Completed。查看其中一个的日志。
+      zh-CN: 那五个 Pod 仍在列表中，状态是 Completed。查看其中一个的日志。
     wanted:
       en: The log of one pod of `letters`, printed with `kubectl logs`.
       zh-CN: 用 `kubectl logs` 输出 `letters` 某个 Pod 的日志。
@@ -104,7 +104,7 @@ tasks:
       run: kubectl logs job/letters
     learned:
       en: That is why they are kept. They use no CPU or memory, and are deleted with the Job, which is cleaned up automatically if it sets `ttlSecondsAfterFinished`.
-      zh-CN: 保留它们，就是为了方便查看日志。它们不占 CPU 和内存，删除 Job 时一起消失；设了 `ttlSecondsAfterFinished` 的 Job 会被自动清理。
+      zh-CN: 保留这些 Pod，就是为了方便查看日志。它们不占 CPU 和内存，删除 Job 时会被一并删除；设了 `ttlSecondsAfterFinished` 的 Job 会被自动清理。
 
   - ask:
       en: Lower `backoffLimit` in `stamps.yaml` to 2, and apply it. Wait until the Job gives up.
@@ -128,7 +128,7 @@ tasks:
     predict:
       - ask:
           en: 'You will run a Job whose program always fails, with `restartPolicy: Never` and `backoffLimit: 2`. How many pods does it create in all?'
-          zh-CN: '接下来你要运行一个 Job，其中的程序总是失败。它设置了 `restartPolicy: Never` 和 `backoffLimit: 2`。它一共会创建几个 Pod？'
+          zh-CN: '接下来你要运行一个 Job，其中的程序总是失败。这个 Job 设置了 `restartPolicy: Never` 和 `backoffLimit: 2`。它一共会创建几个 Pod？'
         options:
           - text:
               en: One, as it never restarts
@@ -155,11 +155,11 @@ tasks:
             objects: { kind: pods, selector: job-name=stamps, count: 3 }
     learned:
       en: 'With `backoffLimit: 2`, three failed pods are enough: the Job is Failed, with the reason BackoffLimitExceeded. A Job that can never succeed should not try forever.'
-      zh-CN: '`backoffLimit: 2` 时，三个 Pod 失败后就不再试：Job 变为 Failed，原因是 BackoffLimitExceeded。注定失败的 Job 不该永远试下去。'
+      zh-CN: '`backoffLimit: 2` 时，三个 Pod 都失败后就不再重试：Job 变为 Failed，原因是 BackoffLimitExceeded。注定失败的 Job 不该永远试下去。'
 
 debrief:
   en: A Job starts pods until `completions` of them have succeeded, at most `parallelism` at a time. It gives up after `backoffLimit` retries.
-  zh-CN: Job 不断启动 Pod，直到成功次数达到 `completions`，同时运行的不超过 `parallelism` 个。重试 `backoffLimit` 次仍然失败，它就放弃。
+  zh-CN: Job 不断启动 Pod，直到成功次数达到 `completions`，同时运行的 Pod 不超过 `parallelism` 个。重试 `backoffLimit` 次仍然失败，Job 就会放弃。
 ability:
   en: Run work to completion with a Job, with retries and in parallel.
   zh-CN: 用 Job 把任务跑完，并设置重试和并行。

@@ -107,7 +107,7 @@ tasks:
       - actions: { apply: site.yaml, replace: [{ from: TODO, to: 'app: other' }, *containers] }
     learned:
       en: 'That is why `spec` appears twice: the outer one is the Deployment’s, and the inner one is each pod’s. The API server refuses a template whose labels do not match the selector.'
-      zh-CN: 所以 `spec` 会出现两次：外层的属于 Deployment，内层的属于每个 Pod。模板的标签如果与选择算符不匹配，API 服务器会拒绝。
+      zh-CN: 所以 `spec` 会出现两次：外层的属于 Deployment，内层的属于每个 Pod。模板的标签如果与选择算符不匹配，API 服务器会拒绝这个文件。
 
   - ask:
       en: 'kubectl can write such a file for you. Try it for a second application: `$ kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml`'
@@ -166,7 +166,7 @@ tasks:
       - when: &hello { objects: { kind: deployment, name: hello, where: { 'spec.template.spec.containers[0].image': { contains: hello-app }, spec.replicas: 2, status.readyReplicas: 2 } } }
         text:
           en: 'Two pods run, but that number did not come from the file. Apply `hello.yaml` with `replicas: 2`.'
-          zh-CN: '两个 Pod 在运行，但这个数量不是文件里写的。请在 `hello.yaml` 里写上 `replicas: 2` 并应用。'
+          zh-CN: '两个 Pod 在运行，但这个数量不是通过文件设置的。请在 `hello.yaml` 里写上 `replicas: 2` 并应用。'
       - text:
           en: 'This fills the file: `$ kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml > hello.yaml`'
           zh-CN: 这条命令会写好文件：`$ kubectl create deployment hello --image=gcr.io/google-samples/hello-app:1.0 --dry-run=client -o yaml > hello.yaml`
@@ -210,7 +210,7 @@ tasks:
 
   - ask:
       en: 'The pods need a Service. Look up its fields by their path: `$ kubectl explain service.spec.ports`. One field of a port is marked `-required-`. Enter its name.'
-      zh-CN: 这些 Pod 还需要一个 Service。按路径查一查它有哪些字段：`$ kubectl explain service.spec.ports`。其中有一个标着 `-required-`（必填），填入它的名字。
+      zh-CN: 这些 Pod 还需要一个 Service。按路径查一查它有哪些字段：`$ kubectl explain service.spec.ports`。其中有一个字段标着 `-required-`（必填），填入它的名字。
     hints:
       - text:
           en: 'A field’s name begins its line, and the word in angle brackets is its type. To find the line, filter the output: `$ kubectl explain service.spec.ports | grep required-`'
@@ -228,13 +228,13 @@ tasks:
 
   - ask:
       en: In the empty `service.yaml`, write a Service `hello` that sends its port 80 to port 8080 of the pods with `app=hello`, and apply it. On a computer, the editor suggests fields, and Ctrl+Space lists them.
-      zh-CN: 在空白的 `service.yaml` 里写一个名为 `hello` 的 Service，把 80 端口转到带 `app=hello` 标签的 Pod 的 8080 端口，然后应用。在电脑上，输入字段的头几个字母或按 Ctrl+Space，编辑器就会给出补全。
+      zh-CN: 在空白的 `service.yaml` 里写一个名为 `hello` 的 Service，把 80 端口转到带 `app=hello` 标签的 Pod 的 8080 端口，然后应用。在电脑上，输入字段的头几个字母或按 Ctrl+Space，编辑器就会给出补全建议。
     view: { name: network, section: overview }
     hints:
       - when: { objects: { kind: service, name: hello, where: { 'metadata.annotations["kubectl.kubernetes.io/last-applied-configuration"]': { exists: false } } } }
         text:
           en: The Service `hello` exists, but this task is about writing one. Write it in `service.yaml`, and apply that.
-          zh-CN: Service `hello` 已经有了，但这个任务练的是自己写。请把它写进 `service.yaml` 并应用。
+          zh-CN: Service `hello` 已经有了，但这个任务练的是自己写清单。请把它写进 `service.yaml` 并应用。
       - text:
           en: 'Begin with `apiVersion: v1` and `kind: Service`, so that the editor knows which fields to offer. Then come `metadata` with the name, and `spec`.'
           zh-CN: '先写 `apiVersion: v1` 和 `kind: Service`，编辑器才知道该提示哪些字段。接着写 `metadata`（里面是名字）和 `spec`。'
@@ -243,7 +243,7 @@ tasks:
           zh-CN: '`spec` 里要有两个字段：`selector` 写 Pod 的标签；`ports` 是列表，只需一项，写上 `port` 和 `targetPort`。'
       - text:
           en: 'Compare your file with a generated one: `$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`'
-          zh-CN: 生成一份来对照：`$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`
+          zh-CN: 生成一份清单来对照：`$ kubectl expose deployment hello --port=80 --target-port=8080 --dry-run=client -o yaml`
     wanted:
       en: A Service `hello`, made from a file, that selects `app=hello` and whose port 80 reaches port 8080.
       zh-CN: 用文件创建的 Service `hello` 选中 `app=hello`，它的 80 端口指向 8080 端口。

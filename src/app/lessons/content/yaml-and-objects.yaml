@@ -107,7 +107,7 @@ tasks:
           zh-CN: Pod 有了这个标签，但文件里没有写。请把它写进 `page.yaml` 并应用。
       - text:
           en: Do not type the dots. Each dot means a new line, two spaces further in, and `metadata` is already there.
-          zh-CN: 不要照抄那些点。每个点表示另起一行，再缩进两格；`metadata` 已经有了，不用再写。
+          zh-CN: 不要照抄路径里的点。每个点表示另起一行，再缩进两格；`metadata` 已经有了，不用再写。
       - text:
           en: 'Below `name: page`, and in line with it, write `labels:`. On the next line, after four spaces, write `team: blue`.'
           zh-CN: '在 `name: page` 下面写 `labels:`，与它对齐；下一行空四格，写 `team: blue`。'
@@ -130,12 +130,12 @@ tasks:
 
   - ask:
       en: A dash starts one item of a list. The pod in `pair.yaml` should have two containers, each with a `name` and an `image`, but its list has three items. Correct it, and apply it.
-      zh-CN: 短横线表示列表中一项的开始。`pair.yaml` 里的 Pod 应该有两个容器，各有 `name` 和 `image`，可现在列表里有三项。改正后应用。
+      zh-CN: 短横线表示列表中一项的开始。`pair.yaml` 里的 Pod 应该有两个容器，各有 `name` 和 `image`，可现在容器列表里有三项。改正后应用。
     view: apps
     hints:
       - text:
           en: 'The first container is right: only its first field has a dash.'
-          zh-CN: 第一个容器写得没错：只有它的第一个字段前面有短横线。
+          zh-CN: 第一个容器写得没错：只有第一个字段前面有短横线。
       - text:
           en: Replace the dash in the last line with a space, so that `image` lines up with `name`.
           zh-CN: 把最后一行的短横线换成空格，让 `image` 与 `name` 对齐。
@@ -180,7 +180,7 @@ tasks:
 
   - ask:
       en: '`apiVersion` must fit the `kind`, and in `site.yaml` it does not. The right one is in the third column of `kubectl api-resources | grep Deployment`. Correct the file, and apply it.'
-      zh-CN: '`apiVersion` 必须与 `kind` 配套，`site.yaml` 里的却对不上。正确的值在 `kubectl api-resources | grep Deployment` 输出的第三列，改好文件后应用。'
+      zh-CN: '`apiVersion` 必须与 `kind` 配套，`site.yaml` 里的这两项却对不上。正确的值在 `kubectl api-resources | grep Deployment` 输出的第三列，改好文件后应用。'
     hints:
       - when: &site { objects: { kind: deployment, name: site, where: { status.readyReplicas: { min: 1 } } } }
         text:
