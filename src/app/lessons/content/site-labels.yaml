@@ -43,7 +43,7 @@ setup:
                 containers:
                   - name: draft
                     image: hashicorp/http-echo:1.0
-                    args: [-listen=:80, '-text=*** TEST ***']
+                    args: [-listen=:80, -text=TEST!!!]
 
 tasks:
   - title:
@@ -117,7 +117,7 @@ tasks:
       en: Every visitor gets your page, and `draft` runs on.
       zh-CN: 每位访客都看到你的页面，`draft` 照常运行。
     goal:
-      - &yours { traffic: { service: site, page: { lacks: '*** TEST ***' } } }
+      - &yours { traffic: { service: site, page: { lacks: TEST!!! } } }
       - objects: { kind: deployment, name: draft }
       - &draftRuns { objects: { kind: pods, selector: 'app=site,env=test', where: { 'status.conditions[type=Ready].status': 'True' } } }
     hints:
