@@ -1,9 +1,10 @@
 // The names of pods, and so the scheduler's choice between equal nodes, depend on the words in their template.
 import { expect, test } from 'vitest';
 import { CORE_TOPICS } from '#app/lessons/content/course.ts';
-import { DEFAULT_CHOICES } from '#app/lessons/site/site.ts';
+import { DEFAULT_CHOICES, SAMPLE_WORDS } from '#app/lessons/site/site.ts';
 import { playExplainer } from '#testing/explainers.ts';
 import { readExplainer } from '../../../tools/explainer-files.ts';
+import { EXPLAINER_IDS } from './contents.ts';
 import { withWords } from './site-words.ts';
 
 const WORDS = process.env['SITE_WORDS'] ?? `Ada's "tea": <b>$5</b> & 茶馆 🍵`;
@@ -19,3 +20,12 @@ test.each(CORE_TOPICS)(
     expect((await playExplainer(explainer)).problems).toEqual([]);
   },
 );
+
+const WITH_SITE = EXPLAINER_IDS.filter((id) => JSON.stringify(readExplainer(id)).includes(DEFAULT_CHOICES.words));
+
+test.each(WITH_SITE)('every step of the explainer %s reaches its goal with the Chinese sample words', { timeout: 300_000 }, async (id) => {
+  const explainer = withWords(readExplainer(id), SAMPLE_WORDS['zh-CN']);
+
+  expect(JSON.stringify(explainer)).toContain(SAMPLE_WORDS['zh-CN']);
+  expect((await playExplainer(explainer)).problems).toEqual([]);
+});

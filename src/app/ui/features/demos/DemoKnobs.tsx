@@ -3,7 +3,7 @@ import i18next from 'i18next';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fillText } from '#app/explainers/knobs/fill.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
+import { loadExplainerWithWords } from '#app/explainers/load-own.ts';
 import { plainText } from '#app/explainers/markup.ts';
 import { isOnOwnDetour, useDemo } from '#app/state/demo.ts';
 import { useLecture } from '#app/lectures/state.ts';
@@ -61,7 +61,7 @@ function Panel({ knobStop, isReady }: { readonly knobStop: KnobStop; readonly is
 
 export function DemoKnobs({ explainerId }: { readonly explainerId: string }): React.ReactNode {
   const { t } = useTranslation('demos');
-  const whole = useResolved(useCallback(() => loadExplainer(explainerId), [explainerId]));
+  const whole = useResolved(useCallback(() => loadExplainerWithWords(explainerId, usePreferences.getState().language), [explainerId]));
   const explainer = useLecture((state) => state.explainer) ?? whole;
   const chapters = useChapters();
   const cursor = useCursor(chapters);

@@ -2,7 +2,7 @@
 import i18next from 'i18next';
 import { EXPLAINER_IDS } from '#app/explainers/contents.ts';
 import type { Explainer } from '#app/explainers/explainer.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
+import { loadExplainerWithWords } from '#app/explainers/load-own.ts';
 import { recordDemo } from '#app/explainers/recorder.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
@@ -12,6 +12,7 @@ import { type WorkerLike, WorldClient, isNotDownloaded } from '#app/state/worker
 import { startWorker } from '#app/state/world-worker.ts';
 import { baseOf, currentMode } from '#app/state/mode.ts';
 import { dismissNotice, notify, notifyUntilRead, reasonOf } from '../../kit/notices.ts';
+import { usePreferences } from '../../kit/preferences.ts';
 import { demoText } from '../../actions/demos/chapters.ts';
 import { startDemo } from '../../actions/demos/present.ts';
 import '../../kit/texts/demos.ts';
@@ -41,7 +42,7 @@ export async function openReadyDemo(id: string): Promise<OpenOutcome> {
   if (baseOf(currentMode()).name === 'demo' && (await leaveDemo()) === 'superseded') return 'superseded';
 
   const { generation } = useCluster.getState();
-  const script = await loadExplainer(id).catch(() => undefined);
+  const script = await loadExplainerWithWords(id, usePreferences.getState().language).catch(() => undefined);
   if (!script) {
     notify(i18next.t('world.notDownloaded', { ns: 'errors' }), { kind: 'problem' });
     return 'notDownloaded';

@@ -1,11 +1,10 @@
 // Turns the entries of a lecture into what is shown of them.
 import type { Explainer } from '#app/explainers/explainer.ts';
-import { loadExplainer } from '#app/explainers/load.ts';
+import { loadExplainerWithWords } from '#app/explainers/load-own.ts';
 import type { Lecture } from '#app/lectures/lecture.ts';
 import { lectureDemo } from '#app/lectures/ready/demo.ts';
 import { partTexts } from '#app/lectures/ready/text.ts';
 import type { SlidePlace } from '#app/lectures/state.ts';
-import { DEFAULT_CHOICES, SAMPLE_WORDS } from '#app/lessons/site/site.ts';
 import { slidesIn } from '#app/sheets/slides/markdown.ts';
 import { usePreferences } from '../../../kit/preferences.ts';
 
@@ -19,8 +18,7 @@ export function slidesOf({ readyId }: Lecture, index: number, side: SlidePlace['
 
 /** The entry must not be a teacher's own. Without words, the site has the sample's. */
 export async function loadEntryExplainer({ readyId, entries }: Lecture, index: number, words: string): Promise<Explainer> {
-  const standard = await loadExplainer(entries[index]?.id ?? '');
-  const shown = words.trim() || SAMPLE_WORDS[usePreferences.getState().language];
-  const explainer = shown === DEFAULT_CHOICES.words ? standard : (await import('#app/explainers/site-words.ts')).withWords(standard, shown);
+  const { language } = usePreferences.getState();
+  const explainer = await loadExplainerWithWords(entries[index]?.id ?? '', language, words.trim() || undefined);
   return readyId ? lectureDemo(readyId, index, explainer) : explainer;
 }
