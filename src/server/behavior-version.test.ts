@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { CURRENT_BEHAVIOR } from '#lib/base/compat/versions.ts';
 import { behaviorOptions } from './behavior-version.ts';
 import { KubectlCluster } from './kubectl-cluster.ts';
 
@@ -12,5 +13,7 @@ test.each([
 });
 
 test('an unknown behaviour version is refused', () => {
-  expect(() => behaviorOptions('12')).toThrow('--behavior-version must be from 1 to 11, not "12"');
+  const unknown = String(CURRENT_BEHAVIOR + 1);
+
+  expect(() => behaviorOptions(unknown)).toThrow(`--behavior-version must be from 1 to ${CURRENT_BEHAVIOR}, not "${unknown}"`);
 });

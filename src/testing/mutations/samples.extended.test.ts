@@ -14,12 +14,9 @@ const SEEDS = Array.from({ length: LAST_SEED - FIRST_SEED + 1 }, (_, index) => F
 
 beforeAll(startAdvice);
 
-test('sound files and commands get no advice, except on the images that are wrong on purpose and the gaps to fill', () => {
+test('sound files and commands get no advice, except on the images that are wrong on purpose', () => {
   const sentences = FILES.flatMap(({ name, text }) => findMistakes(text, true).map(({ sentence }) => `${name}: ${sentence}`));
-  expect(sentences.filter((sentence) => !sentence.includes('The image ngnix'))).toEqual([
-    expect.stringMatching(/^site-deployment\/site.yaml: Line \d+ still says TODO/),
-    expect.stringMatching(/^site-service\/site.yaml: Line \d+ still says TODO/),
-  ]);
+  expect(sentences.filter((sentence) => !sentence.includes('The image ngnix'))).toEqual([]);
   expect(LESSONS.flatMap(commandsOf).filter((line) => adviseOnText(line))).toEqual([]);
 });
 
