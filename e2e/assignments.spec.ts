@@ -59,6 +59,8 @@ test(
       await page.reload();
       await expect(page.getByTestId('lesson')).toContainText('Make another');
       await expect(page.getByTestId('lesson-show')).toHaveCount(0);
+      // The task appears before its cluster has been replayed, and until then the speed is in another menu.
+      await page.getByTestId('pace').waitFor();
       await setSpeed(page, 'beats 256');
       await page.getByTestId('terminal-input').fill('kubectl create configmap second');
       await page.keyboard.press('Enter');
