@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { clickControl, reach } from './controls.ts';
 import { steps, test } from './journey.ts';
 import { expect, expectAccessible, openPage, settled } from './support.ts';
-import { openLessonAt, openWorld, pods, setSpeed, writeFile } from './world.ts';
+import { openLessonAt, openWorld, playheadSaved, pods, setSpeed, writeFile } from './world.ts';
 
 const CONTROLS_MAX = 30;
 const CONTROLS_AFTER_STORY_MAX = 50;
@@ -99,6 +99,9 @@ test('the main button leads from the first Apply to the course', async ({ page }
   });
 
   await test.step('a reload keeps the offer and what has appeared', async () => {
+    // A command prints its output before its story has ended, and a reload would return into that story.
+    await expect(page.getByTestId('play')).toContainText('Play');
+    await playheadSaved(page);
     await page.reload();
     await expect(main).toHaveText('Now start the course');
     await expect(page.getByTestId('browser-toggle')).toBeVisible();
