@@ -10,7 +10,7 @@ test('Help opens the manual in the page’s language, at the section of the open
   await chooseItem(page, 'manual');
   await expect(heading('Getting started')).toBeFocused();
   await expect(manual.getByRole('cell', { name: 'One message between components' })).toBeVisible();
-  await expect(manual.getByRole('img', { name: 'The first lesson' })).not.toHaveJSProperty('naturalWidth', 0);
+  await expect(manual.getByRole('img', { name: 'A lesson:' })).not.toHaveJSProperty('naturalWidth', 0);
   await manual.getByRole('link', { name: 'Hand in your work' }).press('Enter');
   await expect(heading('Hand in homework')).toBeFocused();
   await expect(heading('Hand in homework')).toBeInViewport();

@@ -91,8 +91,9 @@ test('the packed package serves the page, the bridge, the API and kubectl, and e
   npm(['run', 'release', '--', '--out', folder, '--address', 'https://school.example/k8s', '--tag', `v${manifest.version}`], '.', {
     WHEELHOUSE_REUSE_BUILD: '1',
   });
-  const tarball = `wheelhouse-${manifest.version}.tgz`;
-  expect(readdirSync(folder).sort()).toEqual(['site', `wheelhouse-${manifest.version}-site.zip`, tarball]);
+  const release = `wheelhouse-${manifest.version}`;
+  const tarball = `${release}.tgz`;
+  expect(readdirSync(folder).sort()).toEqual(['site', `${release}-site.zip`, `${release}.html`, tarball]);
   expect(readFileSync(join(folder, 'site/index.html'), 'utf8')).toContain('content="https://school.example/k8s/preview.jpg"');
   expect(readFileSync(join(folder, 'site/explain/en/pause.html'), 'utf8')).toContain('https://school.example/k8s/explain/zh-CN/pause.html');
   expect(readFileSync(join(folder, 'site/explain/en/pause.html'), 'utf8')).toContain(
