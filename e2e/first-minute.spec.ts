@@ -1,8 +1,8 @@
 import type { Page } from '@playwright/test';
 import { clickControl, reach } from './controls.ts';
 import { steps, test } from './journey.ts';
-import { expect, expectAccessible, openPage, settled } from './support.ts';
-import { openLessonAt, openWorld, playheadSaved, pods, setSpeed, writeFile } from './world.ts';
+import { expect, expectAccessible, expectStored, openPage, settled } from './support.ts';
+import { openLessonAt, openWorld, pods, setSpeed, writeFile } from './world.ts';
 
 const CONTROLS_MAX = 30;
 const CONTROLS_AFTER_STORY_MAX = 50;
@@ -34,6 +34,14 @@ async function kubectl(page: Page, args: string): Promise<string[]> {
 async function listPods(page: Page): Promise<string[]> {
   const columns = 'N:.spec.nodeName,R:.status.conditions[?(@.type=="Ready")].status,I:.spec.containers[0].image';
   return (await kubectl(page, `get pods --no-headers -o 'custom-columns=${columns}'`)).sort();
+}
+
+/** Waits until the cluster is saved at the time on the clock, whose milliseconds are the first digits of the saved microseconds. */
+async function clockSaved(page: Page): Promise<void> {
+  await settled(page);
+  const exact = (await page.getByTestId('clock').getAttribute('data-exact')) ?? '';
+  const [minutes = 0, seconds = 0, milliseconds = 0] = exact.split(/[:.]/).map(Number);
+  await expectStored(page, `"nowUs":${(minutes * 60 + seconds) * 1000 + milliseconds}`);
 }
 
 const boxesOf = (page: Page, testIds: readonly string[]) => Promise.all(testIds.map((id) => page.getByTestId(id).boundingBox()));
@@ -101,7 +109,7 @@ test('the main button leads from the first Apply to the course', async ({ page }
   await test.step('a reload keeps the offer and what has appeared', async () => {
     // A command prints its output before its story has ended, and a reload would return into that story.
     await expect(page.getByTestId('play')).toContainText('Play');
-    await playheadSaved(page);
+    await clockSaved(page);
     await page.reload();
     await expect(main).toHaveText('Now start the course');
     await expect(page.getByTestId('browser-toggle')).toBeVisible();
