@@ -7,6 +7,7 @@ import { useWorld } from '#app/state/store.ts';
 import { makeRoomForSeat, useActivity } from '../actions/layout.ts';
 import { lazyComponent } from '../kit/lazy.tsx';
 import { PanelBoundary } from '../kit/PanelBoundary.tsx';
+import { useRootFlag } from '../kit/useRootFlag.ts';
 import styles from './SeatRegion.module.css';
 
 const SeatPanel = lazyComponent(async () => (await import('../features/seats/SeatPanel.tsx')).SeatPanel, { preload: false });
@@ -26,6 +27,7 @@ export function SeatRegion({ place }: Props): ReactNode {
   const isItsPlace = isBar === (place === 'below');
   const isShown = useWorld(({ preview }) => !preview) && seat !== undefined && isItsPlace;
   useEffect(() => (isShown && place === 'beside' ? makeRoomForSeat() : undefined), [isShown, place, activity]);
+  useRootFlag('data-seat-below', isShown && place === 'below');
   if (!isShown) return undefined;
 
   return (

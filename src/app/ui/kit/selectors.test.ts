@@ -17,6 +17,8 @@ const SELECTORS = SHEETS.flatMap(selectorsOf);
 test.each([
   ['a sibling of any element', /\* [+~] \*/],
   ['any element below a :has()', /:has\([^()]*\)[^,]* \*(?:[,)]|$)/],
+  ['any element but some below a :has()', /:has\([^()]*\)[^,]* :not\(/],
+  ['by a :has() on any ancestor', /(?:^|, ):has\([^()]*\) /],
   ['by a :has() on the root', /(?::root|(?:^|[ ,])(?:html|body))\S*:has\(/],
 ])('no rule selects %s', (_, pattern) => {
   expect(SELECTORS.length).toBeGreaterThan(0);
