@@ -124,10 +124,13 @@ export async function recordSlips(lesson: Lesson): Promise<readonly SentCommand[
   async function slip(at: number): Promise<void> {
     if (lesson.tasks[at]?.kind !== 'deed') return;
 
+    const { inputs, step } = withSlip(solutionInputs(lesson, at), filesBefore(lesson, at), at);
+    // A seat's own panel judges its moves, and offers none before the seat is taken.
+    if (inputs[step]?.type === 'seat') return;
+
     let asked = unmeasured;
     const rules = new TaskPlayback(lesson, at, { query: (query) => asked.query(query) }, () => contextOf(lesson, records, at));
     const start = await unmeasured.save();
-    const { inputs, step } = withSlip(solutionInputs(lesson, at), filesBefore(lesson, at), at);
     for (const [index, given] of inputs.slice(0, step + 1).entries()) {
       const input = await asTyped(given, unmeasured);
       await page.update({ type: 'input', input });
