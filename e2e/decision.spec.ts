@@ -1,7 +1,8 @@
 import { revealed } from './cards.ts';
 import { apply, pod, practise } from './decisions.ts';
+import { holdBack } from './hold-back.ts';
 import { test } from './journey.ts';
-import { expect, expectAccessible } from './support.ts';
+import { expect, expectAccessible, openPage } from './support.ts';
 import { openMessages, openWorld, pause, pods, setSpeed } from './world.ts';
 
 test('the view opens on an example, and the user’s own pod is then edited on the picture', async ({ page }) => {
@@ -98,4 +99,15 @@ test('the view follows each action, and a pending pod is placed by one of its re
   await expectAccessible(page, '[data-testid=scheduling]');
   await page.getByTestId('add-node').click();
   await expect(page.getByTestId('decision-node-node-4')).toContainText('roof=open', { timeout: 60_000 });
+});
+
+test('a menu stays open when the picture appears behind it', async ({ page }) => {
+  const release = await holdBack(page, /SchedulingView.*\.js/);
+  await openPage(page, '?view=scheduling');
+  await page.getByTestId('more').click();
+  await expect(page.getByRole('menu')).toBeFocused();
+
+  release();
+  await expect(page.getByTestId('decision')).toBeVisible();
+  await expect(page.getByRole('menu')).toBeFocused();
 });

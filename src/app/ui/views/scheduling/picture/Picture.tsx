@@ -38,10 +38,12 @@ const Changes = lazyComponent(async () => (await import('../edit/Changes.tsx')).
 const Form = lazyComponent(async () => (await import('../edit/Form.tsx')).Form, { preload: false });
 const Panel = lazyComponent(async () => (await import('../edit/Panel.tsx')).Panel, { preload: false });
 
-/** Takes the focus for the arrow keys, unless the picture is playing or the user is typing elsewhere. */
+/** Takes the focus for the arrow keys, unless the picture is playing, or the user is typing elsewhere or has a menu open. */
 function focusOnMount(element: HTMLElement | null): void {
   // A focused picture would keep a remote's arrows from the presentation.
   if (usePreferences.getState().presenter) return;
+  // A menu closes when it loses the focus.
+  if (document.activeElement?.closest('[role=menu]')) return;
 
   const view = element?.parentElement?.parentElement;
   const isBusy = isTyping(document.activeElement) && !view?.contains(document.activeElement);
