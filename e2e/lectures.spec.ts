@@ -94,6 +94,7 @@ test('the class chooses the words of its site, keeps them over a reload, and tak
   const seat = page.getByTestId('seat-panel');
   while (!(await page.getByTestId('demo-name').textContent())?.includes('you are the controller')) await press(page, 'PageDown');
   await expect(seat.getByTestId('seat-known')).toContainText('You know of 2');
+  await expect(page.getByTestId('panel-timeline')).toHaveCSS('display', 'none');
   await page.keyboard.press('ArrowLeft');
   await expect(seat.locator('[data-chosen]')).toContainText('Create a pod');
   await page.keyboard.press('ArrowRight');
@@ -102,6 +103,7 @@ test('the class chooses the words of its site, keeps them over a reload, and tak
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('demo-name')).toContainText('the real controller', { timeout: 60_000 });
   await expect(seat).toBeHidden();
+  await expect(page.getByTestId('panel-timeline')).toBeVisible();
 });
 
 test('a ready worksheet draws the cluster before a question, and not its result', async ({ page }) => {
