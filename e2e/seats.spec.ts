@@ -1,5 +1,6 @@
 import type { Page } from '@playwright/test';
 import { EXAMPLE_SEAT_LESSON } from '#testing/example-lesson.ts';
+import { holdBack } from './hold-back.ts';
 import { expect, expectAccessible, openPage, test } from './support.ts';
 import { applyAndRun, openWorld, setSpeed } from './world.ts';
 
@@ -8,9 +9,9 @@ const verdict = (page: Page) => page.getByTestId('seat-verdict');
 
 test('a link opens a round, a mistake has its consequence, and the class votes with a clicker', async ({ page }) => {
   await openPage(page, '?seat=controller');
-  await setSpeed(page, 'beats 256');
   const known = page.getByTestId('seat-known');
   await expect(known).toContainText('site wants 3 · You know of 2');
+  await setSpeed(page, 'beats 256');
 
   await move(page, 'Create a pod').click();
   await expect(verdict(page)).toContainText('would have done the same');
@@ -28,6 +29,17 @@ test('a link opens a round, a mistake has its consequence, and the class votes w
   }
   await page.keyboard.press('PageDown');
   await expect(page.getByTestId('game-feedback')).toContainText('DELETE /api/v1/namespaces/default/pods/site-');
+});
+
+test('a menu stays open when the seat appears behind it', async ({ page }) => {
+  const release = await holdBack(page, /SeatPanel.*\.js/);
+  await openPage(page, '?seat=controller');
+  await page.getByTestId('more').click();
+  await expect(page.getByRole('menu')).toBeFocused();
+
+  release();
+  await expect(page.getByTestId('seat-known')).toContainText('You know of 2');
+  await expect(page.getByRole('menu')).toBeFocused();
 });
 
 test('a seat is taken in the user’s own cluster, and leaving it shows the comparison', async ({ page }) => {

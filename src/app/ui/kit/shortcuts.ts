@@ -29,3 +29,8 @@ export function isTyping(target: EventTarget | null): boolean {
     (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName) || target.closest('.monaco-editor') !== null)
   );
 }
+
+/** Whether the focus is in a menu, which would close if something else took the focus. */
+export function isMenuFocused(): boolean {
+  return Boolean(document.activeElement?.closest('[role=menu]'));
+}

@@ -7,7 +7,7 @@ import type { SeatPart } from '#protocol/seat-inputs.ts';
 import type { SeatState } from '#protocol/seats.ts';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import { ActorFigure } from '../../diagram/shapes/ActorFigure.tsx';
-import { isTyping } from '../../kit/shortcuts.ts';
+import { isMenuFocused, isTyping } from '../../kit/shortcuts.ts';
 import { Comparison } from './Comparison.tsx';
 import { Knowledge, Watch } from './Knowledge.tsx';
 import { Moves } from './Moves.tsx';
@@ -22,7 +22,7 @@ function Heading({ seat: { knowledge, parts } }: { readonly seat: SeatState }): 
   const { part } = knowledge;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
-    if (!isTyping(document.activeElement)) heading.current?.focus({ preventScroll: true });
+    if (!isTyping(document.activeElement) && !isMenuFocused()) heading.current?.focus({ preventScroll: true });
   }, []);
 
   const station = (each: SeatPart): ReactNode => (

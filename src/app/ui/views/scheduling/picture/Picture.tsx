@@ -17,7 +17,7 @@ import { openInNodeView } from '#app/ui/actions/open-node.ts';
 import { skipToResult } from '#app/ui/actions/skip-to-result.ts';
 import { Canvas, type Room } from '#app/ui/diagram/Canvas.tsx';
 import { usePreferences } from '#app/ui/kit/preferences.ts';
-import { isTyping } from '#app/ui/kit/shortcuts.ts';
+import { isMenuFocused, isTyping } from '#app/ui/kit/shortcuts.ts';
 import { useAttempt } from '../data.ts';
 import { Deferred } from '../Deferred.tsx';
 import { WhatIfButtons, usePodControls } from '../edit/EditButtons.tsx';
@@ -42,8 +42,7 @@ const Panel = lazyComponent(async () => (await import('../edit/Panel.tsx')).Pane
 function focusOnMount(element: HTMLElement | null): void {
   // A focused picture would keep a remote's arrows from the presentation.
   if (usePreferences.getState().presenter) return;
-  // A menu closes when it loses the focus.
-  if (document.activeElement?.closest('[role=menu]')) return;
+  if (isMenuFocused()) return;
 
   const view = element?.parentElement?.parentElement;
   const isBusy = isTyping(document.activeElement) && !view?.contains(document.activeElement);
