@@ -60,6 +60,8 @@ test('Undo, Restart and "Do it for me" lead on after the pod of a lesson was del
 test('hints and an error leave room for the file, and a restart keeps its edits', async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
   await openLessonAt(page, '?lesson=a-name-for-many&lang=en');
+  // The lesson's set-up brings the transport, which takes the speed out of the More menu.
+  await expect(page.getByTestId('pace')).toBeVisible();
   await setSpeed(page, 'beats 256');
   const editor = page.getByTestId('monaco-editor');
   await editor.getByText('spec').click();
