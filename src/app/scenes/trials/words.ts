@@ -71,7 +71,7 @@ export function causeSentence(weakness: Weakness, words: TrialWords): string {
 /** Says why the usual cure is left to the user. */
 export function adviceSentence({ advice, weakness: { workload } }: TrialCause, { t }: Translation): string | undefined {
   if (advice?.code === 'keepsState') return t('advice.keepsState', { workload, evidence: t(`evidence.${advice.sign}`) });
-  return advice && t(`advice.${advice.code}`);
+  return advice && t(`advice.${advice.code}`, { workload });
 }
 
 const CAVEATS: Readonly<Partial<Record<CureCode, 'severalPods' | 'otherNode' | 'emptyClaim' | 'emptyMount'>>> = {
