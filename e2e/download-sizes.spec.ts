@@ -57,7 +57,9 @@ for (const { limit, subject, query, shown, button, answer } of APPLIES)
     await Promise.all([page.waitForResponse(/assets\/first-action-/), page.goto(`./${query}`)]);
     await expect(page.locator('main')).toHaveAttribute('data-booted');
     for (const testId of shown) await expect(page.getByTestId(testId)).toBeVisible();
-    await page.evaluate(async () => void (await document.fonts.ready));
+    await page.evaluate(async () => {
+      await document.fonts.ready;
+    });
     expectWithin(limit, subject, paths);
 
     await holdBack(page, () => true);

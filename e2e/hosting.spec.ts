@@ -57,7 +57,9 @@ test.use({ serviceWorkers: 'allow' });
 
 test('works under a sub-path over plain http from a named host', async ({ page, host }) => {
   const failed: string[] = [];
-  page.on('response', (response) => void (response.status() >= 400 && failed.push(response.url())));
+  page.on('response', (response) => {
+    if (response.status() >= 400) failed.push(response.url());
+  });
   await openAt(page, host.url(CLASSROOM));
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
   await expectLazyPartsWork(page);

@@ -28,7 +28,13 @@ export function fill(testId: string, text: string): Step {
 }
 
 export function choose(testId: string, label: string): Step {
-  return { title: `Choose ${label}`, run: async (page) => void (await (await visible(page.getByTestId(testId))).selectOption({ label })) };
+  return {
+    title: `Choose ${label}`,
+    run: async (page) => {
+      const select = await visible(page.getByTestId(testId));
+      await select.selectOption({ label });
+    },
+  };
 }
 
 export function pressKey(key: string, testId?: string): Step {

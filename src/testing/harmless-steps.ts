@@ -78,7 +78,9 @@ class TaskTerminal {
       clear: () => undefined,
       firstNode: () => lesson.config.nodes[0]?.name,
       kubectl: async (line) => this.give(await asTyped({ ...line, type: 'kubectl' }, driver)),
-      recordSkipped: async (step) => void (await this.give({ ...step, type: 'stepSkipped' })),
+      recordSkipped: async (step) => {
+        await this.give({ ...step, type: 'stepSkipped' });
+      },
       runReadOnly: (line) => driver.query({ ...line, type: 'tryOut' }),
     });
   }

@@ -194,7 +194,9 @@ function currentPace(): Pace {
 /** Calls back after a time, but not before the clock has ended its motion, unless the tab is hidden and so gets no frames. */
 function afterMotion(callback: () => void, ms: number): () => void {
   let isCancelled = false;
-  const goOn = (): void => void (isCancelled || callback());
+  const goOn = (): void => {
+    if (!isCancelled) callback();
+  };
   const timer = setTimeout(() => (document.hidden ? goOn() : void whenClockRests().then(goOn)), ms);
 
   return () => {

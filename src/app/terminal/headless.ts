@@ -67,8 +67,12 @@ export class HeadlessTerminal {
       clear: () => undefined,
       firstNode: () => config.nodes[0]?.name,
       kubectl: (line) => this.runInCluster(line),
-      recordSkipped: async (step) => void (await this.give({ ...step, type: 'stepSkipped' })),
-      addNode: async (node) => void (await this.give({ type: 'nodeAdd', node })),
+      recordSkipped: async (step) => {
+        await this.give({ ...step, type: 'stepSkipped' });
+      },
+      addNode: async (node) => {
+        await this.give({ type: 'nodeAdd', node });
+      },
       runReadOnly: async (line) => (await driver.query<'look'>({ ...line, type: 'look' })).output ?? failed(terminalText('onlyReads')),
     });
   }

@@ -115,7 +115,7 @@ class Frame implements InterpreterHost, AsyncScope {
   exitCode: number | undefined;
   leaving: InterpreterHost['leaving'];
   conditionDepth = 0;
-  private returnCode: number | undefined;
+  returnCode: number | undefined;
   private readonly jobs = new Set<Promise<void>>();
   private jobError: unknown;
   private readonly line: Line;

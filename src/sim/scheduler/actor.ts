@@ -272,7 +272,7 @@ function cycle(state: SchedulerState, ctx: Context): void {
   ctx.cause = item.causedBy;
   if (item.pod.metadata.deletionTimestamp) return skipDeleted(state, item, ctx);
   // Reading the stream creates it, and the fingerprints of saved sessions include every stream.
-  void ctx.random;
+  Reflect.get(ctx, 'random');
   const attempt = schedulePod({
     framework,
     handle: state.handle(ctx),

@@ -30,7 +30,10 @@ export interface OriginState {
 function storeOver(map: Map<string, string>): KeyValueStore {
   return {
     get: (key) => map.get(key),
-    set: (key, value) => void (value === undefined ? map.delete(key) : map.set(key, value)),
+    set: (key, value) => {
+      if (value === undefined) map.delete(key);
+      else map.set(key, value);
+    },
     keys: () => [...map.keys()],
   };
 }

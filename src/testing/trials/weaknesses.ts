@@ -77,8 +77,8 @@ export const PLANTED_WEAKNESSES: readonly PlantedWeakness[] = [
     line: ['Deployment', 'hostPath:'],
     plant: (tier) => withVolume(tier, { hostPath: { path: '/mnt/data' } }),
   },
-  { ...LOSSY_UPDATE, code: 'noReadinessProbe', line: CONTAINER, plant: ({ container }) => void delete container.readinessProbe },
-  { ...LOSSY_UPDATE, code: 'noGracefulStop', line: CONTAINER, plant: ({ container }) => void delete container.lifecycle },
+  { ...LOSSY_UPDATE, code: 'noReadinessProbe', line: CONTAINER, plant: ({ container }) => delete container.readinessProbe },
+  { ...LOSSY_UPDATE, code: 'noGracefulStop', line: CONTAINER, plant: ({ container }) => delete container.lifecycle },
   {
     ...LOSSY_UPDATE,
     code: 'stopsAllPods',
@@ -187,7 +187,7 @@ export const PLANTED_WEAKNESSES: readonly PlantedWeakness[] = [
     line: ['Deployment', 'replicas: '],
     plant: ({ companions }) => void companions.delete('HorizontalPodAutoscaler'),
   },
-  { ...OVERLOAD, code: 'autoscalerWithoutRequests', line: CONTAINER, plant: ({ container }) => void delete container.resources },
+  { ...OVERLOAD, code: 'autoscalerWithoutRequests', line: CONTAINER, plant: ({ container }) => delete container.resources },
   {
     ...OVERLOAD,
     code: 'autoscalerAtMax',

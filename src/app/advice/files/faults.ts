@@ -30,12 +30,19 @@ export interface Faults extends Record<FaultKind, number> {
 
 function sizeOf(node: unknown): number {
   let size = 0;
-  if (isNode(node)) visit(node, { Node: () => void size++ });
+  const count = (): void => {
+    size++;
+  };
+
+  if (isNode(node)) visit(node, { Node: count });
   return size;
 }
 
 function countInObject(text: string, node: unknown, faults: Faults): void {
-  if (!isMap(node)) return void faults.unknownKinds++;
+  if (!isMap(node)) {
+    faults.unknownKinds++;
+    return;
+  }
 
   const schema = schemaOfKind(node.get('apiVersion'), node.get('kind'));
   if (!schema) faults.unknownKinds++;

@@ -111,7 +111,10 @@ export async function openAddress(shown: Promise<void>, connect: () => Promise<v
     if (typeof link === 'string' || (link && outcome === 'failed')) return 'failed';
     return openAsked ? openAsked() : outcome;
   };
-  if (!hasSessionLink() && !openAsked) return void (await open());
+  if (!hasSessionLink() && !openAsked) {
+    await open();
+    return;
+  }
 
   useAddress.setState({ isOpening: true });
   await openKeepingLink(open).finally(() => useAddress.setState({ isOpening: false }));

@@ -127,8 +127,10 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const format = only && (await readFormat(only.blob));
   if (only && (format === LINK_FILE_FORMAT || only.path.endsWith(LINK_FILE_EXTENSION)))
     return (await import('../actions/files/hand-out.ts')).openLinkFile(only.blob, only.path);
-  if (only && format === ASSIGNMENT_FORMAT)
-    return void (await (await import('../features/course/homework/assignments.ts')).openAssignment(only.blob));
+  if (only && format === ASSIGNMENT_FORMAT) {
+    await (await import('../features/course/homework/assignments.ts')).openAssignment(only.blob);
+    return;
+  }
 
   const listing = picked === 'tooMany' ? undefined : await listFiles(picked);
   const isHomework = useLessonMenu.getState().tab === 'homework' || (listing !== undefined && (await hasAttempt(listing)));
@@ -140,8 +142,11 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const sheet = read.sessions.length === 0 ? mainSheetOf(read.files) : undefined;
   if (sheet) return openWithFiles(sheet, read);
 
-  if (only && !/\.zip$/i.test(only.path) && isLesson(read.files[0]?.text ?? ''))
-    return void (await (await import('../features/course/lessons/open.ts')).openLessonBlob(only.blob, only.path));
+  if (only && !/\.zip$/i.test(only.path) && isLesson(read.files[0]?.text ?? '')) {
+    await (await import('../features/course/lessons/open.ts')).openLessonBlob(only.blob, only.path);
+    return;
+  }
+
   // A README may quote the output of kubectl.
   const snapshots = read.files.filter((file) => !/\.md$/i.test(file.name) && isFromCluster(file));
   if (snapshots.some(hasNodes) && snapshots.length === read.files.length && read.refused.length + read.sessions.length === 0)

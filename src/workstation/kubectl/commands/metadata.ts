@@ -57,8 +57,11 @@ function metadataCommand(of: Field): Command {
       const changes = of.parse(pairs);
       checkFlags(shell, names, changes, what);
       const [everything, isLocal, version] = [flags.on('all'), flags.on('local'), flags.text('resource-version')];
-      if (version === '' && !flags.on('list'))
-        return void (yield* visit(shell, names, { everything, latest: !isLocal }, (item) => change(shell, item, changes, of)));
+      if (version === '' && !flags.on('list')) {
+        yield* visit(shell, names, { everything, latest: !isLocal }, (item) => change(shell, item, changes, of));
+        return;
+      }
+
       const items = yield* selectedItems(shell, names, { everything, latest: !isLocal });
       const isSingle = items.length === 1 && (hasFiles(shell) || names.length > 1 || names[0]?.includes('/'));
       if (version !== '' && !isSingle && shell.errors.length === 0)

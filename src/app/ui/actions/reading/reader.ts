@@ -125,7 +125,11 @@ async function show(
   if (opened?.recorder !== recorder) return;
 
   onRecorded?.();
-  takeHandle(() => enqueue(async () => void (signal.aborted || (await loadMotion(stop, 'end', signal)))));
+  takeHandle(() =>
+    enqueue(async () => {
+      if (!signal.aborted) await loadMotion(stop, 'end', signal);
+    }),
+  );
 
   const mayInvite = mayMove && entrance !== 'playing' && !hasViewSteps(stop);
   const invitation = mayInvite ? invitationOf(stops[index] as Stop, branch, useWorld.getState().model) : undefined;

@@ -125,7 +125,10 @@ async function closeAndOpen(open: Opener, isInHistory: boolean): Promise<void> {
 /** Runs an action that opens a cluster. If an explainer is on screen, it is closed first. A second press meanwhile does nothing. */
 export async function leaveReading(open: Opener, isInHistory = false): Promise<void> {
   if (isLeavingReading()) return;
-  if (!isReading()) return void (await open());
+  if (!isReading()) {
+    await open();
+    return;
+  }
 
   const leaving = closeAndOpen(open, isInHistory);
   lastLeave = leaving.catch(() => undefined);

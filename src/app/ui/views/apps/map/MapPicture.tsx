@@ -99,6 +99,14 @@ function useReturnedFocus(place: RefObject<HTMLElement | null>, cardId: string |
   }, [place, cardId]);
 }
 
+function useOverflowReport(arrangement: ReturnType<typeof useMapLayout>, onOverflow: MapProps['onOverflow']): void {
+  const reportOverflow = useEffectEvent(onOverflow);
+
+  useEffect(() => {
+    if (arrangement?.isTooTall) reportOverflow(arrangement.layout.height);
+  }, [arrangement]);
+}
+
 function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React.JSX.Element {
   const { t } = useTranslation('apps');
   const place = useRef<HTMLDivElement>(null);
@@ -131,9 +139,7 @@ function Flow({ map, findings, focusedId, onOpen, onOverflow }: MapProps): React
   };
 
   useReturnedFocus(place, layout && focusedId);
-
-  const reportOverflow = useEffectEvent(onOverflow);
-  useEffect(() => void (arrangement?.isTooTall && reportOverflow(arrangement.layout.height)), [arrangement]);
+  useOverflowReport(arrangement, onOverflow);
 
   return (
     <MapContext value={context}>
