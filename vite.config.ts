@@ -113,6 +113,9 @@ function scopedClassName(name: string, file: string): string {
   return `_${name}_${createHash('sha256').update(path).digest('base64url').slice(0, 4)}`;
 }
 
+/** Compressing the files and compiling the course take most of the build's time, which needs no warning. */
+const BUILD_CHECKS = { bundlerTimings: false };
+
 export default defineConfig({
   // Relative URLs let one build work under any path.
   base: './',
@@ -154,6 +157,7 @@ export default defineConfig({
     format: 'es',
     plugins: () => [oldestBrowsers()],
     rolldownOptions: {
+      checks: BUILD_CHECKS,
       // Related modules compress better side by side.
       experimental: { chunkModulesOrder: 'module-id' },
       output: {
@@ -186,6 +190,7 @@ export default defineConfig({
     // Without modulepreload, as in Safari 16, the first view only takes one more round trip.
     modulePreload: { polyfill: false },
     rolldownOptions: {
+      checks: BUILD_CHECKS,
       // Ignore warnings about jq-wasm's Node imports, which it uses only when running in Node.
       onLog: (level, log, next) => (log.message.includes('node_modules/jq-wasm') ? undefined : next(level, log)),
       output: {
@@ -195,7 +200,7 @@ export default defineConfig({
             { name: 'index', tags: ['$initial'], priority: 2 },
             { name: 'first-libraries', test: (id) => id.endsWith('src/app/ui/app/libraries.ts'), priority: 1 },
             { name: 'first', test: (id) => FIRST_VIEW.some((module) => id.endsWith(module)) },
-            { name: chapterChunkOf },
+            { name: chapterChunkOf, debugName: 'chapters' },
           ],
         },
       },

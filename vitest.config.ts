@@ -72,27 +72,22 @@ class LongFilesFirst extends BaseSequencer {
   }
 }
 
-/** From version 25 on, Node has a `localStorage` of its own, which would hide that of happy-dom. Node 20 refuses the flag. */
-const NO_WEB_STORAGE = ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag));
-/** Node 26 warns of the loader's `module.register` in every process, but Node 20 lacks its successor. */
-const NATIVE_LOADER = ['--disable-warning=DEP0205', '--import', new URL('tools/native-loader.mjs', import.meta.url).href];
-/**
- * Every core runs tests, so V8's background threads only take time from them. On Node 20 they take a quarter, unless it collects
- * garbage less often and optimises only the hottest functions.
- */
+/** Node's own `localStorage` would hide that of happy-dom. */
+const NO_WEB_STORAGE = '--no-experimental-webstorage';
+const NATIVE_LOADER = ['--import', new URL('tools/native-loader.mjs', import.meta.url).href];
+/** Every core runs tests, so V8's background threads only take time from them. These flags also make it collect garbage less often. */
 const V8_FLAGS = [
   '--max-semi-space-size=64',
   '--heap-growing-percent=200',
   '--single-threaded-gc',
   // Code that one file has not used for a while is needed again by the next.
   '--no-flush-bytecode',
-  ...(process.versions.node.startsWith('20.') ? ['--interrupt-budget=700000'] : []),
 ];
 
 /** The projects do not extend the root, because a `maxWorkers` of their own would override the command line's. */
 const PROJECT_OPTIONS = {
   environment: 'node',
-  execArgv: ['--enable-source-maps', ...V8_FLAGS, ...NO_WEB_STORAGE, ...NATIVE_LOADER],
+  execArgv: ['--enable-source-maps', ...V8_FLAGS, NO_WEB_STORAGE, ...NATIVE_LOADER],
   server: { deps: { external: [NATIVE_MODULES] } },
   // A limit for what hangs, not for what is slow: the machine may be busy.
   testTimeout: 180_000,

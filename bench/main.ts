@@ -22,7 +22,7 @@ async function bundle(): Promise<string> {
     splitting: true,
     platform: 'node',
     format: 'esm',
-    target: 'node20',
+    target: 'node26',
     sourcemap: true,
     external: ['esbuild', 'vite', '@playwright/test', '@axe-core/playwright'],
     logLevel: 'error',

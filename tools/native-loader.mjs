@@ -5,11 +5,11 @@
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
-import { register } from 'node:module';
+import { registerHooks } from 'node:module';
 import { fileURLToPath } from 'node:url';
+import { transformSync } from 'esbuild';
 
 const SOURCE_ROOT = new URL('../src/', import.meta.url).href;
-const HOOKS_URL = new URL('?hooks', import.meta.url).href;
 /** Every test process loads the same modules, so the first one saves them here. `npm ci` empties the folder when the compiler changes. */
 const CACHE = new URL('../node_modules/.cache/native-loader/', import.meta.url);
 const LOADER_TEXT = readFileSync(new URL(import.meta.url), 'utf8');
@@ -24,20 +24,20 @@ function urlOf(specifier, parentURL) {
 
 /**
  * Imports within src/ name their file exactly, so Node's search of the file system is not needed.
- * @type {import('node:module').ResolveHook}
+ * @type {import('node:module').ResolveHookSync}
  */
-export function resolve(specifier, context, nextResolve) {
+function resolve(specifier, context, nextResolve) {
   const url = urlOf(specifier, context.parentURL);
   return isSource(url) ? { url, shortCircuit: true } : nextResolve(specifier, context);
 }
 
-/** @type {(text: string, url: string) => Promise<string>} */
-async function stripTypes(text, url) {
-  // Only the thread that runs the hooks needs Vite.
-  const { transformWithOxc } = await import('vite');
-  const { code, map } = await transformWithOxc(text, fileURLToPath(url), { tsconfig: false, sourcemap: true });
-  const encodedMap = Buffer.from(JSON.stringify({ ...map, sourcesContent: undefined })).toString('base64');
-  return `${code}\n//# sourceMappingURL=data:application/json;base64,${encodedMap}`;
+/**
+ * Node can strip types itself, but has no cache, and then takes twice as long to load the simulator.
+ * @type {(text: string, url: string) => string}
+ */
+function stripTypes(text, url) {
+  const options = { loader: 'ts', sourcefile: fileURLToPath(url), sourcemap: 'inline', sourcesContent: false };
+  return transformSync(text, { ...options, tsconfigRaw: { compilerOptions: { verbatimModuleSyntax: true } } }).code;
 }
 
 /** Writes under another name first, so that no other process reads half a file. */
@@ -54,15 +54,14 @@ function saveInCache(file, code) {
   }
 }
 
-/** @type {import('node:module').LoadHook} */
-export async function load(url, context, nextLoad) {
+/** @type {import('node:module').LoadHookSync} */
+function load(url, context, nextLoad) {
   if (!isSource(url)) return nextLoad(url, context);
   const text = readFileSync(new URL(url), 'utf8');
   if (url.endsWith('.json')) return { format: 'json', source: text, shortCircuit: true };
   const cached = new URL(createHash('sha256').update(LOADER_TEXT).update(url).update(text).digest('hex'), CACHE);
-  if (!existsSync(cached)) saveInCache(cached, await stripTypes(text, url));
+  if (!existsSync(cached)) saveInCache(cached, stripTypes(text, url));
   return { format: 'module', source: readFileSync(cached, 'utf8'), shortCircuit: true };
 }
 
-// Node evaluates this file a second time, on the thread that runs the hooks.
-if (import.meta.url !== HOOKS_URL) register(HOOKS_URL);
+registerHooks({ resolve, load });

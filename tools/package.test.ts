@@ -12,8 +12,7 @@ const manifest = JSON.parse(readFileSync('package.json', 'utf8')) as Manifest;
 const { packages } = JSON.parse(readFileSync('package-lock.json', 'utf8')) as { packages: Record<string, Manifest> };
 const readme = readFileSync('README.md', 'utf8');
 
-/** The first version of each range in `engines`, and the newest release line. */
-const SUPPORTED_NODES = ['20.19.0', '22.13.0', '24.0.0', '26.0.0'];
+const OLDEST_NODE = '26.0.0';
 
 /** Whether a version of Node is in a range such as `^20.19.0 || >=22.12`. */
 function allows(range: string, node: string): boolean {
@@ -30,15 +29,14 @@ function allows(range: string, node: string): boolean {
 }
 
 it('admits the versions of Node that the README names, and no others', () => {
-  const unsupported = ['18.20.0', '20.18.0', '21.7.0', '22.12.0', '23.11.0'];
-  const admitted = [...SUPPORTED_NODES, ...unsupported].filter((node) => allows(manifest.engines?.node ?? '*', node));
+  const admitted = ['24.13.0', '25.9.0', OLDEST_NODE, '27.0.0'].filter((node) => allows(manifest.engines?.node ?? '*', node));
 
-  expect(admitted).toEqual(SUPPORTED_NODES);
-  expect(readme).toMatch(/24 or newer.*22\.13.*20\.19/s);
+  expect(admitted).toEqual([OLDEST_NODE, '27.0.0']);
+  expect(readme).toContain('26 or newer');
 });
 
-it.each(SUPPORTED_NODES)('has no dependency that warns on Node %s', (node) => {
-  expect(Object.keys(packages).filter((path) => !allows(packages[path]?.engines?.node ?? '*', node))).toEqual([]);
+it('has no dependency that warns on the oldest supported Node', () => {
+  expect(Object.keys(packages).filter((path) => !allows(packages[path]?.engines?.node ?? '*', OLDEST_NODE))).toEqual([]);
 });
 
 // npm leaves out the optional packages that its registry lacks, and `npm ci` then rejects the lock file on every machine.

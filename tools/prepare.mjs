@@ -45,7 +45,7 @@ async function buildPackage() {
     ssr: { noExternal: true },
     // jq, which a sheet may run, is CommonJS.
     define: { __dirname: 'import.meta.dirname' },
-    build: { ssr: 'src/server/wheelhouse-cli.ts', outDir: 'dist-cli', target: 'node20', license: { fileName: 'third-party-licenses.md' } },
+    build: { ssr: 'src/server/wheelhouse-cli.ts', outDir: 'dist-cli', target: 'node26', license: { fileName: 'third-party-licenses.md' } },
   });
 }
 

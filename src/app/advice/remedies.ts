@@ -16,7 +16,9 @@ export const refusedClusterIp = (errorMessage: string): string | undefined => fi
 /** The texts of a group are named after the errors that they explain. The first that matches is used. */
 function findRemedy(group: 'remedy' | 'jargon' | 'nextStep', errorMessage: string): string | undefined {
   const error = findError(errorMessage, Object.keys(en[group]) as RemedyCode[]);
-  return error && (adviceText as Translate)(`${group}.${error.code}`, { replace: { ...error.params, what: subjectOfError(error) } });
+  return (
+    error && (adviceText as unknown as Translate)(`${group}.${error.code}`, { replace: { ...error.params, what: subjectOfError(error) } })
+  );
 }
 
 export const explainJargon = (errorMessage: string): string | undefined => findRemedy('jargon', errorMessage);
@@ -31,6 +33,6 @@ export function remedyFor(errorMessage: string, field = ''): string | undefined 
 /** Returns the remedy for an error of kubectl or helm, or else says the error again in the page's words. */
 export function explainError(errorMessage: string, field = ''): string | undefined {
   const reason = classifyMessage('cluster', field === '' ? errorMessage : `is invalid: ${field}: ${errorMessage}`);
-  const why = reason && reason.code !== 'usage' ? reasonText(reason.code, reason.params, i18next.t as Translate) : '';
+  const why = reason && reason.code !== 'usage' ? reasonText(reason.code, reason.params, i18next.t as unknown as Translate) : '';
   return remedyFor(errorMessage, field) ?? (why === '' ? undefined : adviceText('command.refused', { why }));
 }

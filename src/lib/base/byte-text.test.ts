@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { bytesOfText, textOfBytes } from './byte-text.ts';
 
 describe('byte strings', () => {
   it('decodes valid UTF-8', () => expect(textOfBytes(new TextEncoder().encode('舵 ✓ a\u{1f6a2}'))).toBe('舵 ✓ a\u{1f6a2}'));
 
-  it('round-trips arbitrary bytes', () => {
-    fc.assert(
+  it('round-trips arbitrary bytes', async () => {
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 40 }), (bytes) => {
         expect([...bytesOfText(textOfBytes(bytes))]).toEqual([...bytes]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { CowLog } from './cow-log.ts';
 
@@ -41,14 +41,14 @@ function check({ log, model, start }: World): void {
 }
 
 describe('CowLog', () => {
-  it('behaves like an array trimmed from the front, with independent clones', () => {
+  it('behaves like an array trimmed from the front, with independent clones', async () => {
     const step = fc.oneof(
       fc.record({ do: fc.constant('push' as const), many: fc.integer({ min: 1, max: 300 }) }),
       fc.record({ do: fc.constant('trim' as const), many: fc.integer({ min: 0, max: 400 }) }),
       fc.record({ do: fc.constant('cut' as const), many: fc.integer({ min: 0, max: 300 }) }),
       fc.record({ do: fc.constant('fork' as const), many: fc.integer({ min: 0, max: 9 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
         const worlds: World[] = [{ log: new CowLog<number>(), model: [], start: 0 }];
         expect(worlds).toHaveLength(1);

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { KeySpace } from './key-space.ts';
 
 const key = fc.string({ unit: fc.constantFrom('a', 'b', '/', '0', '-'), maxLength: 5 });
 const operation = fc.record({ type: fc.constantFrom('set', 'set', 'delete', 'range', 'clone'), key, end: key });
 
-it('returns the same ranges as a sorted list, in the original and in its clones', () => {
-  fc.assert(
+it('returns the same ranges as a sorted list, in the original and in its clones', async () => {
+  await fc.assert(
     fc.property(fc.array(operation, { minLength: 40, maxLength: 120 }), (operations) => {
       const space = new KeySpace<boolean>();
       const keys = new Set<string>();

@@ -94,9 +94,9 @@ describe('numbers', () => {
     expect(canonicalQuantity('64000')).toBe('64k');
   });
 
-  it('canonical text means the same amount, and is stable unless it has lost a binary suffix', () => {
+  it('canonical text means the same amount, and is stable unless it has lost a binary suffix', async () => {
     const suffix = fc.constantFrom('', 'n', 'u', 'm', 'k', 'M', 'G', 'T', 'Ki', 'Mi', 'Gi', 'Ti', 'e3', 'e-2');
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer({ min: -99_999, max: 99_999 }), fc.nat(999), suffix, (whole, fraction, unit) => {
         const quantity = parseQuantity(`${whole}.${fraction}${unit}`);
         const text = formatQuantity(quantity);

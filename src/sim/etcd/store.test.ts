@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { byKey } from '#lib/base/order.ts';
 import type { ApiObject } from '../api/meta.ts';
@@ -211,8 +211,8 @@ function act(run: Run, action: Step): void {
 }
 
 describe('against a naive model', () => {
-  it('agrees on reads, compaction, replay, clones and historical reads', () => {
-    fc.assert(
+  it('agrees on reads, compaction, replay, clones and historical reads', async () => {
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
         const run: Run = { store: new EtcdStore(), model: new Model(), names: 0 };
         for (const action of steps) act(run, action);

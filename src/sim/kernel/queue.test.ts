@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { EventQueue } from './queue.ts';
 
@@ -9,8 +9,8 @@ const step = fc.oneof(
   { weight: 1, arbitrary: fc.constantFrom('cancel' as const, 'restore' as const) },
 );
 
-it('pops events in sorted order across cancellations and snapshots', () => {
-  fc.assert(
+it('pops events in sorted order across cancellations and snapshots', async () => {
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 400, size: 'max' }), (steps) => {
       let queue = new EventQueue();
       let waiting: { timeUs: number; id: number; to: number }[] = [];

@@ -207,11 +207,11 @@ describe('queueing hints', () => {
 });
 
 describe('LazyHeap', () => {
-  it('behaves like a sorted list under random operations, before and after a clone', () => {
+  it('behaves like a sorted list under random operations, before and after a clone', async () => {
     const operation = fc.tuple(fc.constantFrom('set', 'delete', 'pop'), fc.integer({ min: 0, max: 20 }), fc.integer({ min: 0, max: 99 }));
     const less = (a: { key: string; rank: number }, b: { key: string; rank: number }) =>
       a.rank < b.rank || (a.rank === b.rank && a.key < b.key);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 200 }), (operations) => {
         let heap = new LazyHeap<{ key: string; rank: number }>();
         const model = new Map<string, number>();

@@ -308,8 +308,8 @@ function live(world: World, life: readonly Step[], from: number, to: number): re
 }
 
 describe('under random operations', () => {
-  it('decides the same with and without the detail table', () => {
-    fc.assert(
+  it('decides the same with and without the detail table', async () => {
+    await fc.assert(
       fc.property(steps, (life) => {
         expect(live(freshWorld(false), life, 0, life.length)).toEqual(live(freshWorld(true), life, 0, life.length));
       }),
@@ -317,8 +317,8 @@ describe('under random operations', () => {
     );
   });
 
-  it('a clone continues identically to the original', () => {
-    fc.assert(
+  it('a clone continues identically to the original', async () => {
+    await fc.assert(
       fc.property(steps, (life) => {
         const middle = life.length >> 1;
         const world = freshWorld(false);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { LANGUAGES } from '#app/i18n/index.ts';
 import { shop } from '#testing/shop.ts';
@@ -265,8 +265,8 @@ describe('for random actions', () => {
     maxLength: 3,
   });
 
-  it('every foreground message is in exactly one step, and the deeper levels show the exact state at its end', () => {
-    fc.assert(
+  it('every foreground message is in exactly one step, and the deeper levels show the exact state at its end', async () => {
+    await fc.assert(
       fc.property(actions, (plan) => {
         const player = new StoryPlayer();
         const start = player.model.position;

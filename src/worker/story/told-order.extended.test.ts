@@ -1,5 +1,5 @@
 // Checks the picture of every step against the captions so far. `STORY_SEEDS=1-500` runs more seeds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Answer, PodParts, PodSummary, Query, StoryFrame, UserInput } from '#protocol/index.ts';
 import { StoryPlayer, apply, captionFaults, command } from '#testing/story.ts';
@@ -169,8 +169,8 @@ const [first = 1, last = first] = (process.env['STORY_SEEDS'] ?? '1-12').split('
 
 it.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))(
   'shows no stage before it is told, and counts what it shows (seed %i)',
-  (seed) => {
-    const [plan] = fc.sample(plans, { seed, numRuns: 1, unbiased: true });
+  async (seed) => {
+    const [plan] = await fc.sample(fc.noBias(plans), { seed, numRuns: 1 });
     const { apps = [], second = '' } = plan ?? {};
     const player = new StoryPlayer();
     const manifest = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: apps.flatMap(objectsOf) });

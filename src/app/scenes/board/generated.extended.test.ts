@@ -1,5 +1,5 @@
 // Plays generated actions, and compares the board with the cluster after every move. `BOARD_SEEDS=1-200` runs more seeds.
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { configOf, withControlPlanes } from '#app/state/config.ts';
 import type { Node, Pod } from '#sim/api/generated/types.ts';
@@ -80,8 +80,8 @@ const [first = 1, last = first] = (process.env['BOARD_SEEDS'] ?? '1-8').split('-
 
 test.each(Array.from({ length: last - first + 1 }, (_, index) => first + index))(
   'seed %i: the board equals the cluster after every move',
-  (seed) => {
-    const { nodes, extraReplicas, key, options, actions } = fc.sample(CASES, { seed, numRuns: 1, unbiased: true })[0]!;
+  async (seed) => {
+    const { nodes, extraReplicas, key, options, actions } = (await fc.sample(fc.noBias(CASES), { seed, numRuns: 1 }))[0]!;
     const cluster = new PageCluster(seed % 8 === 0 ? withControlPlanes(configOf(nodes, seed), 3) : configOf(nodes, seed));
     const session = cluster.host['session'];
     const replicas = nodes + extraReplicas;

@@ -41,7 +41,7 @@ export function findingWords(
   if (!symptom) return { headline: '', remedy: '' };
 
   const textOf = (part: 'what' | 'fix'): string =>
-    (t as Translate)(`problem.${symptom.code}.${part}`, { ns: 'inspector', replace: symptom.params, context: symptom.variant });
+    (t as unknown as Translate)(`problem.${symptom.code}.${part}`, { ns: 'inspector', replace: symptom.params, context: symptom.variant });
   return { headline: textOf('what'), remedy: isRejection(symptom) ? '' : textOf('fix') };
 }
 

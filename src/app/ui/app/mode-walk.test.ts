@@ -1,7 +1,7 @@
 // @vitest-environment happy-dom
 // Walks through the transitions of the mode at random, with the page's own stores and a simulator. MODE_SEEDS=1-50 runs more seeds.
 import 'fake-indexeddb/auto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, onTestFailed, test, vi } from 'vitest';
 import '#worker/all-modules.ts';
 import { startTranslations } from '#app/i18n/index.ts';
@@ -150,7 +150,7 @@ test.each(seedsIn(process.env['MODE_SEEDS'] ?? '1-2'))(
     const walked: string[] = [];
     onTestFailed(() => console.error(walked.join(' → ')));
 
-    for (const { transition, isHasty } of fc.sample(STEP, { seed, numRuns: STEPS })) {
+    for (const { transition, isHasty } of await fc.sample(STEP, { seed, numRuns: STEPS })) {
       walked.push(transition);
       if (transition === 'previewTrial') {
         await checkPreview(isHasty);

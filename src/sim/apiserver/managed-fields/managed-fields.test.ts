@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { allKinds } from '../../api/kinds/index.ts';
 import type { Json, JsonObject } from '../../api/generated/types.ts';
@@ -29,8 +29,8 @@ const DEPLOYMENT = typeOf(schemaOf('io.k8s.api.apps.v1.Deployment'));
 const texts = (set: FieldSet): readonly string[] => pathsOf(set).map(pathText);
 
 describe('field sets', () => {
-  it('are sets of paths', () => {
-    fc.assert(
+  it('are sets of paths', async () => {
+    await fc.assert(
       fc.property(setArbitrary, setArbitrary, (a, b) => {
         const [left, right] = [keysOf(a), keysOf(b)];
         expect(keysOf(union(a, b))).toEqual(new Set([...left, ...right]));
@@ -40,8 +40,8 @@ describe('field sets', () => {
     );
   });
 
-  it('round-trip through FieldsV1', () => {
-    fc.assert(
+  it('round-trip through FieldsV1', async () => {
+    await fc.assert(
       fc.property(setArbitrary, (set) => {
         const back = fromFields(JSON.parse(JSON.stringify(toFields(set))) as JsonObject);
         expect(back && keysOf(back)).toEqual(keysOf(set));
