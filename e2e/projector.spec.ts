@@ -113,15 +113,19 @@ test('each slide of the rollout fits its picture, and its lanes or charts are wh
   await presentDemo(page, 'rolling-update', 'en');
   await expect(page.getByTestId('cluster-view')).toBeVisible();
 
-  let chartCount = 0;
+  const charts = page.locator(':is([data-testid=lanes], [data-testid=requests-chart]):visible');
+  const stopsWithChart = ['3-done-0', '4-done-0', '5-done-0'];
+
+  const stops: string[] = [];
   for (let stop = await clickOnce(page, 'PageDown'); !stop.includes('summary'); stop = await clickOnce(page, 'PageDown')) {
+    // A chart is drawn after its slide, once the worker has answered.
+    await expect(charts, stop).toHaveCount(stopsWithChart.includes(stop) ? 1 : 0);
     await expect(page.locator('#view-panel [data-canvas]'), stop).not.toHaveAttribute('data-pans');
 
-    const charts = await page.locator(':is([data-testid=lanes], [data-testid=requests-chart]):visible').all();
-    for (const chart of charts) await expect(chart, stop).toBeInViewport({ ratio: 0.99 });
-    chartCount += charts.length;
+    for (const chart of await charts.all()) await expect(chart, stop).toBeInViewport({ ratio: 0.99 });
+    stops.push(stop);
   }
-  expect(chartCount).toBeGreaterThan(2);
+  expect(stops).toEqual(expect.arrayContaining(stopsWithChart));
 });
 
 /** Deploys two tiers, taints a node, adds a pod, and breaks the second tier. Reads and visits follow the actions. */
