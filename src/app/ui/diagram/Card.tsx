@@ -47,7 +47,7 @@ interface FrameProps extends CardProps {
 }
 
 interface CardParts {
-  /** A card without controls or children is a button as a whole. */
+  /** A card without controls or children is a button as a whole. Its name must then have its visible words, for voice control. */
   readonly Root: 'button' | 'section';
   readonly attributes: HTMLAttributes<HTMLElement>;
   readonly head: { readonly attributes: Readonly<Record<`data-${string}`, unknown>>; readonly content: ReactNode };

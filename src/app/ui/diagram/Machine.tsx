@@ -42,8 +42,9 @@ export function Machine(props: MachineProps): React.JSX.Element {
       </>
     ),
   });
+  const label = Root === 'button' ? { 'aria-description': `${name}, ${stateText}` } : { 'aria-label': `${name}, ${stateText}` };
   return (
-    <Root aria-label={`${name}, ${stateText}`} data-state={state} data-lamp={lampOf(state)} data-plate={plate} {...attributes}>
+    <Root {...label} data-state={state} data-lamp={lampOf(state)} data-plate={plate} {...attributes}>
       <span {...plateAttributes} className={cx(card['head'], styles['plate'], plateAttributes?.className)} {...head.attributes}>
         {hasLamp && <i className={styles['lamp']} />}
         {head.content}

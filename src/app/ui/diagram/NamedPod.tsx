@@ -109,7 +109,6 @@ export function NamedPod(props: NamedPodProps): React.JSX.Element {
   const { Root, attributes, head } = useCard({
     objectKey: pod.key && `pods/${pod.key}`,
     workload: pod.workload,
-    'aria-label': notes.filter(Boolean).join('. '),
     title: [...notes, hint].filter(Boolean).join('\n'),
     onDoubleClick: () => openInNodeView(`pods/${pod.key}`),
     ...rest,
@@ -119,9 +118,11 @@ export function NamedPod(props: NamedPodProps): React.JSX.Element {
     aside,
     extra: size === 'line' && !aside && badgeElement,
   });
+  const isNamedByWords = Root === 'button' && size !== 'dot';
   return (
     <Pod
       as={Root}
+      aria-label={isNamedByWords ? undefined : notes.filter(Boolean).join('. ')}
       look={look}
       hasShape={!isCapsule}
       isOlder={isOlder}

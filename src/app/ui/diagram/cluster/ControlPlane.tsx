@@ -70,7 +70,6 @@ function Home({ home, placed: { box, figure } }: { readonly home: ComponentHome;
       <button
         type="button"
         title={allWords(texts).join('\n')}
-        aria-label={allWords(texts).join(', ')}
         data-testid="cluster-component"
         data-name={id}
         data-look={state === 'running' ? 'ready' : state === 'noQuorum' ? 'notReady' : 'failed'}

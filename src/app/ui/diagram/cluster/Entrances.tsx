@@ -56,13 +56,7 @@ function Entrance({ object, placed, label, button, children }: EntranceProps): R
       {...growth}
       {...tools.handlers}
     >
-      <button
-        type="button"
-        className={styles['body']}
-        title={label.join('\n')}
-        aria-label={label.join(', ')}
-        onClick={() => inspectObject(object.key)}
-      >
+      <button type="button" className={styles['body']} title={label.join('\n')} onClick={() => inspectObject(object.key)}>
         {children}
       </button>
       {button ? (
@@ -139,7 +133,7 @@ function FoldedServices({ placed: { box, shape } }: { readonly placed: PlacedEnt
       type="button"
       className={styles['entrance']}
       style={boxStyle(box)}
-      aria-label={t('service.folded')}
+      aria-label={`+${foldedServices.length} ${t('service.folded')}`}
       data-testid="cluster-folded"
     >
       <Shape kind="service" className={styles['shape']} width={shape.width} height={shape.height} style={boxStyle(shape, box)} />

@@ -131,13 +131,7 @@ function usePlate({ machine, box, kubelet, agent }: PlacedMachine, names: readon
     note,
     heading:
       machine.node || (buttons && !hasButtons) ? (
-        <button
-          type="button"
-          className={styles['name']}
-          title={machine.name}
-          aria-label={machine.name}
-          onClick={() => machine.node && inspectNode(machine.name)}
-        >
+        <button type="button" className={styles['name']} title={machine.name} onClick={() => machine.node && inspectNode(machine.name)}>
           {name}
         </button>
       ) : (

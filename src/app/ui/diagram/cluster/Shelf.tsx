@@ -102,7 +102,6 @@ function Item({ placed, origin }: { readonly placed: PlacedItem; readonly origin
       className={styles['item']}
       style={boxStyle(box, origin)}
       title={allWords(texts).join('\n')}
-      aria-label={allWords(texts).join(', ')}
       data-key={key}
       {...growth}
       data-identity={colourOf(item, scene)}

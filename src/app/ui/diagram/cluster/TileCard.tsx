@@ -171,7 +171,6 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
   const attributes = {
     className: styles['tile'],
     title: label.join('\n'),
-    'aria-label': label.join(', '),
     'data-testid': tile.look === 'ghost' && tile.type === 'pod' ? 'cluster-ghost' : TEST_IDS[tile.type],
     'data-name': tile.name,
     'data-type': tile.type,
@@ -208,7 +207,7 @@ export function TileCard({ placed, origin, isRecord = false }: TileCardProps): R
       {...tools.handlers}
     >
       {tile.look === 'ghost' ? (
-        <div role="img" {...attributes}>
+        <div role="img" aria-label={label.join(', ')} {...attributes}>
           {content}
         </div>
       ) : (

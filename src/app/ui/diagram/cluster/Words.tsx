@@ -63,5 +63,5 @@ export function Words({ texts, box, origin, side, clock }: WordsProps): ReactNod
   );
 }
 
-/** Returns all of a shape's words, for its tooltip and for a screen reader. */
+/** Returns all of a shape's words, for its tooltip. A screen reader says them after the visible words, which are the shape's name. */
 export const allWords = (texts: readonly Text[]): readonly string[] => texts.flatMap(({ forms }) => forms[0] ?? []);

@@ -32,7 +32,7 @@ export function WatchButton({ plan, report }: WatchButtonProps): React.JSX.Eleme
       look="outlined"
       icon="play"
       className={styles['watch']}
-      aria-label={t('watch.label', { title: trialTitle(report, words) })}
+      aria-label={isOpening && isWatched ? undefined : t('watch.label', { title: trialTitle(report, words) })}
       aria-busy={isOpening && isWatched}
       unavailable={isOpening}
       data-no-export

@@ -49,7 +49,7 @@ export function MachinePart({ id, isOff, hasTwoLines, hasFigure, style }: PartPr
       kind={hasTwoLines && state}
       style={style}
       title={`${id}: ${state}\n${t(`roleHint.${kind === 'etcd' && role === 'leader' ? 'raftLeader' : role}`)}`}
-      aria-label={`${title} ${state}`}
+      aria-label={hasTwoLines ? `${state} ${title}` : `${title} ${state}`}
       data-role={role}
       data-kind={kind}
       data-testid={`component-${id}`}

@@ -44,7 +44,7 @@ export function podProps({
   attributes,
 }: PodDrawing): React.ComponentProps<typeof Pod> {
   const title = [key.slice(key.indexOf('/') + 1), ...notes].join('\n');
-  return { workload, look, isOlder, highlight, title, ...attributes, ...(onClick && { as: 'button', onClick, 'aria-label': title }) };
+  return { workload, look, isOlder, highlight, title, ...attributes, ...(onClick && { as: 'button', onClick }) };
 }
 
 export function PodTile({ pod, isSmall }: { readonly pod: PodDrawing; readonly isSmall?: boolean }): React.JSX.Element {

@@ -129,7 +129,7 @@ export function Tiles({ scene, regions, cards, marks: all, ...picker }: Props): 
         type="button"
         tabIndex={-1}
         title={name}
-        aria-label={name}
+        aria-label={`${names.get(name) ?? ''} ${name}`.trim()}
         data-tile={verdict}
         data-tone={VERDICT_TONES[verdict]}
         {...own}
