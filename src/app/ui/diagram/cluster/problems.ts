@@ -14,10 +14,10 @@ const subjectIdOf = ({ subject }: Finding): string => (subject.kind === 'Service
 function useProblems(): readonly Finding[] {
   const findings = useShownFindings();
   const { showsCauses } = useDrawing();
-  // The findings are those of the last rest, and the action under way may be their cure.
-  const isUnderWay = useShown(({ frame }) => frame !== undefined && frame.result === undefined);
 
-  const isShown = showsCauses && !isUnderWay;
+  // The findings are those of the last rest, and the action under way may be their cure.
+  // The selector also asks whether there are any: `frame` changes at each move of a drag, and that alone must not render every pod again.
+  const isShown = useShown(({ frame }) => findings.length > 0 && showsCauses && (frame === undefined || frame.result !== undefined));
   return useMemo(() => findings.filter(({ verdict }) => isShown && verdict === 'problem'), [findings, isShown]);
 }
 
