@@ -171,17 +171,28 @@ export function placeOn(line: Line, share: number, { width, height }: Size, obst
   return bestPlace(candidates, ends.reduce(withArrow, obstacles));
 }
 
-/** Lists the places of the picture's grid that lie within a distance of a box. */
-function placesWithin(reachPx: number, anchor: Box, { width, height }: Size, bounds: Box): readonly Candidate[] {
+/** Leaves out the solids and arrows that are too far from an area to be in the way of a label inside it. */
+function obstaclesAt(area: Box, obstacles: Obstacles): Obstacles {
+  const reach = grown(area, Math.max(GAP_PX.solid, GAP_PX.arrow));
+  const isNear = (box: Box): boolean => overlaps(reach, box);
+  return { ...obstacles, solids: obstacles.solids.filter(isNear), arrows: obstacles.arrows.filter(isNear) };
+}
+
+/** Lists the free places of the picture's grid that lie within a distance of a box. */
+function freePlacesWithin(reachPx: number, anchor: Box, { width, height }: Size, obstacles: Obstacles): readonly Candidate[] {
+  const { bounds } = obstacles;
   const candidates: Candidate[] = [];
 
   for (let y = Math.ceil(bounds.y) + 1; y + height <= bounds.y + bounds.height; y += STEP_PX) {
     if (y + height < anchor.y - reachPx || y > anchor.y + anchor.height + reachPx) continue;
 
+    const inRow = obstaclesAt({ ...bounds, y, height }, obstacles);
     for (let x = Math.ceil(bounds.x) + 1; x + width <= bounds.x + bounds.width; x += STEP_PX) {
       if (x + width < anchor.x - reachPx || x > anchor.x + anchor.width + reachPx) continue;
 
       const box = { x, y, width, height };
+      if (!isFree(box, inRow)) continue;
+
       const offCentre = Math.hypot(x + (width - anchor.width) / 2 - anchor.x, y + (height - anchor.height) / 2 - anchor.y);
       candidates.push({ box, cost: distanceBetween(box, anchor) + offCentre * 0.1 });
     }
@@ -197,7 +208,7 @@ function placesWithin(reachPx: number, anchor: Box, { width, height }: Size, bou
 export function placeNear(anchor: Box, size: Size, obstacles: Obstacles): Candidate | undefined {
   // A place costs at least its distance, so one that costs less than the reach of a search is the best of all.
   for (const reachPx of SEARCH_REACHES_PX) {
-    const place = bestPlace(placesWithin(reachPx, anchor, size, obstacles.bounds), obstacles);
+    const place = bestPlace(freePlacesWithin(reachPx, anchor, size, obstacles), obstacles);
     if (place && place.cost <= reachPx) return place;
   }
   return undefined;
