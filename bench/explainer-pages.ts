@@ -107,12 +107,14 @@ async function visitStill(browser: Browser, link: SlowLink, path: string): Promi
   try {
     await page.addInitScript(markStill);
     await page.goto((await link.start()) + path, { waitUntil: 'commit' });
-    await page.waitForFunction(() => performance.getEntriesByName('still').length > 0, null, { timeout: TIMEOUT_MS, polling: 500 });
+
+    // The browser reports a paint only once it is on screen, which may be after the mark.
+    const names = ['first-contentful-paint', 'still'];
+    const hasEntries = (wanted: readonly string[]): boolean => wanted.every((name) => performance.getEntriesByName(name).length > 0);
+    await page.waitForFunction(hasEntries, names, { timeout: TIMEOUT_MS, polling: 500 });
     if (!(await page.getByTestId('still').isVisible())) throw new Error(`${path} shows no still`);
 
-    const shownMs = await page.evaluate(() =>
-      ['first-contentful-paint', 'still'].map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN),
-    );
+    const shownMs = await page.evaluate((wanted) => wanted.map((name) => performance.getEntriesByName(name)[0]?.startTime ?? NaN), names);
     return { path, seconds: Math.max(...shownMs) / 1000 };
   } finally {
     await page.close();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { formatMarkdown, formatTable, formatValue, checkLimit, mergeGroups, percentile } from './lib.ts';
+import { formatMarkdown, formatTable, formatValue, checkLimit, mergeGroups, parseReading, percentile } from './lib.ts';
 import type { Benchmark, Row } from './lib.ts';
 
 const fast: Benchmark = { name: 'fast', unit: 's', limit: 2, better: 'lower', run: () => 1 };
@@ -17,6 +17,10 @@ describe('benchmark results', () => {
   });
   it('passes when there is no limit', () => {
     expect(checkLimit(free, 1e9)).toEqual({ name: 'free', value: 1e9, unit: 's', limit: null, ok: true });
+  });
+  it('misses the limit when a benchmark’s process reports no number', () => {
+    const { value, further } = parseReading(JSON.stringify({ value: 0, further: [{ ...fast, value: NaN }] }));
+    expect([value, ...further.map((row) => checkLimit(row, row.value).ok)]).toEqual([0, false]);
   });
 });
 

@@ -79,6 +79,11 @@ export function cpuUs(work: () => void): number {
   return user + system;
 }
 
+/** JSON writes NaN as null, which would compare as 0 and meet a limit. */
+export function parseReading(json: string): Reading {
+  return JSON.parse(json, (key, value: unknown) => (key === 'value' ? (value ?? NaN) : value)) as Reading;
+}
+
 const RUN_LIMIT_MS = 600_000;
 const OUTPUT_LIMIT_BYTES = 1 << 20;
 
@@ -94,7 +99,7 @@ export function measureInChild(script: string, { name, timeoutMs = RUN_LIMIT_MS 
       if (error) reject(new Error(`${name}: ${stderr || error.message}`));
       else {
         process.stderr.write(stderr);
-        resolve(JSON.parse(stdout) as Reading);
+        resolve(parseReading(stdout));
       }
     });
   });
