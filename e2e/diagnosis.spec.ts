@@ -3,13 +3,17 @@ import { steps, test } from './journey.ts';
 import { expect, expectAccessible } from './support.ts';
 import { applyAndRun, openMessages, pause, pods, writeFile } from './world.ts';
 
-const pod = (name: string, container: object): string =>
-  JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers: [{ name: 'app', ...container }] } });
+const pod = (name: string, ...containers: object[]): string =>
+  JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } });
 
 const MANIFEST = [
-  pod('shop', { image: 'astudent/coursework:v1' }),
-  pod('typo', { image: 'ngnix:1.27' }),
-  pod('crash', { image: 'busybox:1.36', command: ['sh', '-c', 'echo cannot reach the database; exit 2'] }),
+  pod('shop', { name: 'app', image: 'astudent/coursework:v1' }),
+  pod('typo', { name: 'app', image: 'ngnix:1.27' }),
+  pod(
+    'crash',
+    { name: 'proxy', image: 'nginx:1.27' },
+    { name: 'app', image: 'busybox:1.36', command: ['sh', '-c', 'echo cannot reach the database; exit 2'] },
+  ),
 ].join('\n---\n');
 
 async function selectPod(page: Page, name: string): Promise<void> {
@@ -30,10 +34,12 @@ test(
       await expect(page.getByTestId('problem')).toContainText('The image ngnix:1.27 does not exist');
       await expect(page.getByTestId('problem-suggestion')).toHaveText('nginx:1.27');
     },
-    'a crash shows its exit code and leads to the logs': async (page) => {
+    'a crash shows its exit code and leads to the log of the container that crashed': async (page) => {
       await selectPod(page, 'crash');
-      await expect(page.getByTestId('problem')).toContainText('exit code 2');
+      // During its first restart, a container does not count as crashing.
+      await expect(page.getByTestId('inspector')).toContainText(/restarted \d+ times/);
       await pause(page);
+      await expect(page.getByTestId('problem')).toContainText('exit code 2');
       await expectAccessible(page, '[data-testid="inspector"]');
       await page.getByRole('button', { name: 'Open Logs' }).click();
       await expect(page.getByTestId('logs-text')).toHaveText('cannot reach the database');

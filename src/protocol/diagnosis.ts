@@ -11,6 +11,13 @@ interface Moment {
   readonly isUnderWay?: boolean;
 }
 
+export interface LogChoice {
+  readonly pod: string;
+  readonly container: string;
+  /** `failed` is the instance whose log a finding quotes: the previous one just after a restart, and otherwise the current one. */
+  readonly instance: 'current' | 'previous' | 'failed';
+}
+
 export type DiagnosisQuery =
   /** An object's findings and images. */
   | ({ readonly type: 'diagnosis'; readonly key: string } & Moment)
@@ -22,7 +29,7 @@ export type DiagnosisQuery =
    */
   | { readonly type: 'checkFix'; readonly finding: string; readonly text?: string; readonly command?: Pick<CommandLine, 'args' | 'files'> }
   /** Requests the log of a pod, or of one of a workload's pods. Uses the default pod or container if the named one does not exist. */
-  | { readonly type: 'logs'; readonly key: string; readonly pod: string; readonly container: string; readonly previous: boolean };
+  | ({ readonly type: 'logs'; readonly key: string } & LogChoice);
 
 export interface ObjectName {
   /** The page's key, such as `deployments.apps/default/web`. */
@@ -123,6 +130,8 @@ export interface LogsAnswer {
   readonly containers: readonly string[];
   readonly container: string;
   readonly hasPrevious: boolean;
+  /** The lines are those of the previous instance. */
+  readonly isPrevious: boolean;
   readonly lines: readonly string[];
   /** Older lines were left out. */
   readonly truncated: boolean;

@@ -122,7 +122,7 @@ describe('diagnosis', () => {
 });
 
 describe('logs', () => {
-  const query = { type: 'logs', key: 'pods/default/two', pod: '', container: '', previous: false } as const;
+  const query = { type: 'logs', key: 'pods/default/two', pod: '', container: '', instance: 'current' } as const;
   const containers = [
     { name: 'ticker', ...shell('while true; do date; sleep 1; done') },
     { name: 'flaky', ...shell('date; sleep 12; exit 1') },
@@ -136,7 +136,7 @@ describe('logs', () => {
   it('show the chosen container and instance, as kubectl does', () => {
     const cluster = started();
     const current = cluster.query({ ...query, container: 'flaky' });
-    const previous = cluster.query({ ...query, container: 'flaky', previous: true });
+    const previous = cluster.query({ ...query, container: 'flaky', instance: 'previous' });
     expect(current).toMatchObject({
       containers: ['ticker', 'flaky'],
       hasPrevious: true,
@@ -144,6 +144,24 @@ describe('logs', () => {
     });
     expect(previous.lines).toEqual([cluster.kubectl('logs two -c flaky --previous').trim()]);
     expect(previous.lines).not.toEqual(current.lines);
+  });
+
+  it('show the lines that a finding quotes at every message of a restart loop', () => {
+    const cluster = new PageCluster();
+    cluster.apply([pod('crash', shell('echo no database; exit 2'))], 20);
+    const ofCrash = { ...query, key: 'pods/default/crash' };
+    let emptyCurrentLogs = 0;
+
+    for (let message = 0; message < 150; message++) {
+      cluster.host.handle({ type: 'advance', us: 1_000_000, maxMessages: 1 });
+      const quoted = cluster.query({ type: 'diagnosis', key: ofCrash.key }).findings[0]?.symptom?.logLines;
+      const failed = cluster.query({ ...ofCrash, instance: 'failed' });
+      expect([quoted, failed.lines]).toEqual([['no database'], ['no database']]);
+
+      if (cluster.query(ofCrash).lines.length === 0) emptyCurrentLogs++;
+    }
+
+    expect(emptyCurrentLogs).toBeGreaterThan(0);
   });
 
   it('end at the playhead after a seek back', () => {

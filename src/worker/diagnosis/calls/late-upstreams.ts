@@ -4,7 +4,7 @@ import type { Pod, Service } from '#sim/api/generated/types.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
 import { containerStatuses } from '../../reading/logs.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
-import { relevantExit } from '../containers/container-symptoms.ts';
+import { relevantExit } from '../../reading/container-exits.ts';
 
 /** `api`, `api.market`, `api.market.svc` or `api.market.svc.cluster.local`. */
 const SERVICE_NAME = /^([^.]+)(?:\.([^.]+)(?:\.svc(?:\.cluster\.local\.?)?)?)?$/;

@@ -9,6 +9,7 @@ import { isPodReady } from '#sim/api/conditions.ts';
 import type { ConfigMap, Container, ContainerStateTerminated, ContainerStatus, Event, Pod } from '#sim/api/generated/types.ts';
 import { lastSeenUs } from '../../reading/cluster-reader.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
+import { STABLE_US, relevantExit } from '../../reading/container-exits.ts';
 import { imageUse, isOnNode, userImage } from '../../reading/stand-ins.ts';
 import { classifyMessage } from '#lib/kubernetes/messages/classify.ts';
 import { isRealCluster } from '../examination.ts';
@@ -16,8 +17,6 @@ import { isRealCluster } from '../examination.ts';
 const EXIT_CODE_SIGKILL = 137;
 /** The runtime reports this code for the containers that it finds dead after its machine has restarted. */
 const EXIT_CODE_UNKNOWN = 255;
-/** A container that restarts repeatedly counts as crashing until it has run for this long. */
-const STABLE_US = 30_000_000;
 
 const IMAGE_CODES = {
   format: 'imageFormat',
@@ -101,19 +100,6 @@ function imageSymptom(cluster: ClusterReader, image: string): Symptom {
   if (!('mistake' in found))
     return { code: isNegatedTag(image.slice(image.lastIndexOf(':') + 1)) ? 'imageTag' : 'imageNotSimulated', params };
   return { code: IMAGE_CODES[found.mistake], params, suggestion: found.suggestion };
-}
-
-/** Finds the exit that explains the container's present state, if one does. */
-export function relevantExit({ unixUs }: ClusterReader, pod: Pod, status: ContainerStatus): ContainerStateTerminated | undefined {
-  const { state, lastState, restartCount, name } = status;
-  if (state?.terminated) {
-    const loops = pod.spec?.restartPolicy === 'Always' && restartCount > 0 && pod.spec.containers.some((each) => each.name === name);
-    return state.terminated.exitCode !== 0 || loops ? state.terminated : undefined;
-  }
-  if (!state?.running) return lastState?.terminated;
-
-  const isFresh = unixUs - (parseTime(state.running.startedAt ?? '') ?? 0) < STABLE_US;
-  return isFresh && (restartCount > 1 || lastState?.terminated?.reason === 'OOMKilled') ? lastState?.terminated : undefined;
 }
 
 /** Whether a ConfigMap that the pod mounts has changed since a run began. */

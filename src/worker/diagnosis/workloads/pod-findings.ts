@@ -8,10 +8,9 @@ import type { ApiObject } from '#sim/api/meta.ts';
 import { claimsOfPod } from '#sim/api/volumes.ts';
 import { censusOf } from '../../reading/census.ts';
 import type { ClusterReader } from '../../reading/cluster-reader.ts';
-import { containerStatuses, readLog } from '../../reading/logs.ts';
+import { containerStatuses, failedInstance, readLog } from '../../reading/logs.ts';
 import { componentBehind } from '../cluster/component-findings.ts';
 import { containerCause } from '../containers/container-causes.ts';
-import { relevantExit } from '../containers/container-symptoms.ts';
 import { sharedClaimCause } from '../storage/data-findings.ts';
 import type { Examination } from '../examination.ts';
 import {
@@ -61,7 +60,7 @@ function withEvidence(cluster: ClusterReader, pod: Pod, symptom: Symptom): Sympt
     case 'exitsAtOnce':
     case 'initRunning': {
       const status = containerStatuses(pod).find(({ name }) => name === symptom.params.container);
-      const log = readLog(cluster, pod, status && (relevantExit(cluster, pod, status) ?? status).containerID);
+      const log = readLog(cluster, pod, status && failedInstance(cluster, pod, status));
       return typeof log === 'string' || log.length === 0 ? symptom : { ...symptom, logLines: log.slice(-LOG_LINES) };
     }
     default:

@@ -1,10 +1,11 @@
 import '../../kit/texts/inspector.ts';
 import { Tabs } from 'radix-ui';
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { selectPrevious, showTab, useSelection } from '#app/state/selection.ts';
 import type { InspectorTab, Selection } from '#app/state/selection.ts';
 import { useWorld } from '#app/state/store.ts';
+import type { LogChoice } from '#protocol/diagnosis.ts';
 import { ExplorerButton } from './explorers/ExplorerButton.tsx';
 import { Button, IconButton } from '../../kit/Button.tsx';
 import { EmptyState } from '../../kit/EmptyState.tsx';
@@ -150,11 +151,18 @@ function ObjectTabs({ objectKey }: { readonly objectKey: string }): React.JSX.El
   const { t } = useTranslation('inspector');
   const tabs = tabsOf(objectKey);
   const chosen = useSelection((state) => state.tab);
+  const [quotedLog, setQuotedLog] = useState<LogChoice>();
+
+  function openTab(tab: InspectorTab, log?: LogChoice): void {
+    setQuotedLog(log);
+    showTab(tab);
+  }
+
   return (
     <Tabs.Root
       className={styles['tabs']}
       value={tabs.includes(chosen) ? chosen : 'what'}
-      onValueChange={(value) => showTab(value as InspectorTab)}
+      onValueChange={(value) => openTab(value as InspectorTab)}
     >
       <Tabs.List className={styles['tabList']} aria-label={t('tabs')}>
         {tabs.map((each) => (
@@ -164,10 +172,10 @@ function ObjectTabs({ objectKey }: { readonly objectKey: string }): React.JSX.El
         ))}
       </Tabs.List>
       <Tabs.Content className={styles['scroll']} value="what">
-        <ObjectOverview objectKey={objectKey} hasLogs={tabs.includes('logs')} />
+        <ObjectOverview objectKey={objectKey} onOpenLog={tabs.includes('logs') ? (log) => openTab('logs', log) : undefined} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="logs">
-        <LogsTab objectKey={objectKey} />
+        <LogsTab objectKey={objectKey} initialChoice={quotedLog} />
       </Tabs.Content>
       <Tabs.Content className={styles['scroll']} value="why">
         <ObjectExplanation objectKey={objectKey} />

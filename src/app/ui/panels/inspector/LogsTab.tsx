@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translateHints } from '#app/i18n/hints.ts';
-import type { LogsAnswer } from '#protocol/diagnosis.ts';
+import type { LogChoice, LogsAnswer } from '#protocol/diagnosis.ts';
 import { CopyButton } from '../../kit/CopyButton.tsx';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import styles from './Diagnosis.module.css';
@@ -11,15 +11,23 @@ import { useLogReading } from './useLogReading.ts';
 /** Within this distance of the end, the log keeps scrolling to new lines. */
 const FOLLOW_PX = 24;
 
+const DEFAULT_CHOICE: LogChoice = { pod: '', container: '', instance: 'current' };
+
+interface LogsTabProps {
+  readonly objectKey: string;
+  readonly initialChoice: LogChoice | undefined;
+}
+
 /** Shows a container's log up to the playhead. */
-export function LogsTab({ objectKey }: { readonly objectKey: string }): React.JSX.Element {
+export function LogsTab({ objectKey, initialChoice = DEFAULT_CHOICE }: LogsTabProps): React.JSX.Element {
   const { t } = useTranslation('inspector');
-  const [choice, setChoice] = useState({ pod: '', container: '', previous: false });
+  const [choice, setChoice] = useState(initialChoice);
   const answer = useAnswer({ type: 'logs', key: objectKey, ...choice }, true);
   if (!answer) return <p className={common['quiet']}>{t('loading')}</p>;
   if (answer.unavailable === 'noPod') return <p className={common['quiet']}>{t('logs.noPod')}</p>;
   const { pods, pod, containers, container, hasPrevious } = answer;
-  const previous = choice.previous && hasPrevious;
+  // The checkbox follows a click at once, before the worker has answered.
+  const previous = choice.instance === 'failed' ? answer.isPrevious : choice.instance === 'previous' && hasPrevious;
   const namespace = objectKey.split('/')[1];
   const flags = [namespace !== 'default' && `-n ${namespace}`, containers.length > 1 && `-c ${container}`, previous && '--previous'];
   const command = ['kubectl logs', pod, ...flags].filter(Boolean).join(' ');
@@ -42,7 +50,7 @@ export function LogsTab({ objectKey }: { readonly objectKey: string }): React.JS
             data-testid="logs-previous"
             checked={previous}
             disabled={!hasPrevious}
-            onChange={() => setChoice({ ...choice, previous: !previous })}
+            onChange={() => setChoice({ ...choice, instance: previous ? 'current' : 'previous' })}
           />
           {t('logs.previous')}
         </label>

@@ -7,7 +7,7 @@ import { formatVirtualSecond } from '../../kit/virtualTime.ts';
 import { KillContainer, NodeFaults } from './FaultActions.tsx';
 import { Images, StandInNote, UnsimulatedNote } from './Images.tsx';
 import { ObjectLink, Section } from '../../diagram/explanation/links.tsx';
-import { Problems } from './Problems.tsx';
+import { type OpenLog, Problems } from './Problems.tsx';
 import { TunnelNote } from './TunnelNote.tsx';
 import { useAnswer } from '../../actions/useAnswer.ts';
 import styles from '../../diagram/explanation/Details.module.css';
@@ -38,8 +38,13 @@ interface Status {
   readonly ephemeralContainerStatuses?: readonly ContainerStatus[];
 }
 
+interface ObjectOverviewProps {
+  readonly objectKey: string;
+  readonly onOpenLog: OpenLog | undefined;
+}
+
 /** Shows an object's problems first, then its state, conditions, owners and dependents. */
-export function ObjectOverview({ objectKey, hasLogs }: { readonly objectKey: string; readonly hasLogs: boolean }): React.JSX.Element {
+export function ObjectOverview({ objectKey, onOpenLog }: ObjectOverviewProps): React.JSX.Element {
   const { t } = useTranslation('inspector');
   const answer = useAnswer({ type: 'object', key: objectKey });
   const diagnosis = useObjectDiagnosis(objectKey);
@@ -48,7 +53,7 @@ export function ObjectOverview({ objectKey, hasLogs }: { readonly objectKey: str
   const status = statusOf(answer.object);
   return (
     <>
-      <Problems objectKey={objectKey} findings={diagnosis.findings} hasLogs={hasLogs} />
+      <Problems objectKey={objectKey} findings={diagnosis.findings} onOpenLog={onOpenLog} />
       <StandInNote images={diagnosis.images} />
       <UnsimulatedNote items={diagnosis.unsimulated} />
       <TunnelNote object={answer.object} />

@@ -1,9 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import { translateHints } from '#app/i18n/hints.ts';
 import { useLesson } from '#app/lessons/state.ts';
-import { type Finding, shownVerdict } from '#protocol/diagnosis.ts';
+import { type Finding, type LogChoice, shownVerdict } from '#protocol/diagnosis.ts';
 import type { Symptom, SymptomCode } from '#protocol/symptoms.ts';
-import { showTab } from '#app/state/selection.ts';
 import { ObjectLink } from '../../diagram/explanation/links.tsx';
 import { Advice } from '../../diagram/findings/Advice.tsx';
 import { FindingActions, FindingCard } from '../../diagram/findings/FindingCard.tsx';
@@ -17,14 +16,17 @@ import common from '../../diagram/explanation/Details.module.css';
 /** States that resolve by themselves, or that the user requested, are not drawn in red. */
 const WAITS: ReadonlySet<SymptomCode> = new Set(['gated', 'finalizers']);
 
+export type OpenLog = (log: LogChoice) => void;
+
 interface ProblemsProps {
   readonly objectKey: string;
   readonly findings: readonly Finding[];
-  readonly hasLogs: boolean;
+  /** Undefined for an object without a Logs tab. */
+  readonly onOpenLog: OpenLog | undefined;
 }
 
 /** Shows an object's findings: how each shows in the object, and then its root with the evidence. */
-export function Problems({ objectKey, findings, hasLogs }: ProblemsProps): React.JSX.Element | null {
+export function Problems({ objectKey, findings, onOpenLog }: ProblemsProps): React.JSX.Element | null {
   const hidesCauses = useLesson((state) => state.hidesCauses);
   // The overview has a section of its own for unsimulated items.
   const located = useLocated(findings).filter(({ cause }) => cause?.code !== 'unsimulated');
@@ -37,11 +39,11 @@ export function Problems({ objectKey, findings, hasLogs }: ProblemsProps): React
   return (
     <>
       {[...new Map(effects.map((symptom) => [symptom.code, symptom])).values()].map((symptom) => (
-        <ProblemCard key={symptom.code} symptom={symptom} hasLogs={hasLogs} />
+        <ProblemCard key={symptom.code} symptom={symptom} onOpenLog={onOpenLog} />
       ))}
       {located.map((finding, index) =>
         finding.symptom ? (
-          <ProblemCard key={finding.id} symptom={finding.symptom} finding={finding} namesPods={!isPod} hasLogs={hasLogs} />
+          <ProblemCard key={finding.id} symptom={finding.symptom} finding={finding} namesPods={!isPod} onOpenLog={onOpenLog} />
         ) : (
           <FindingCard key={finding.id} finding={finding} startsOpen={index === 0} />
         ),
@@ -55,7 +57,7 @@ interface ProblemCardProps {
   /** Undefined for the effect of another finding. */
   readonly finding?: LocatedFinding;
   readonly namesPods?: boolean;
-  readonly hasLogs: boolean;
+  readonly onOpenLog: OpenLog | undefined;
 }
 
 function toneOf({ code }: Symptom, finding: Finding | undefined): 'problem' | 'wait' | 'neutral' {
@@ -63,7 +65,13 @@ function toneOf({ code }: Symptom, finding: Finding | undefined): 'problem' | 'w
   return !finding || shownVerdict(finding) === 'note' || WAITS.has(code) ? 'wait' : 'problem';
 }
 
-function ProblemCard({ symptom, finding, namesPods, hasLogs }: ProblemCardProps): React.JSX.Element {
+/** A finding quotes the log of the first of its pods. */
+function quotedLog({ params }: Symptom, finding: Finding | undefined): LogChoice {
+  const pod = finding?.pods[0]?.split('/').at(-1) ?? '';
+  return { pod, container: 'container' in params ? params.container : '', instance: 'failed' };
+}
+
+function ProblemCard({ symptom, finding, namesPods, onOpenLog }: ProblemCardProps): React.JSX.Element {
   const { t } = useTranslation(['inspector', 'story']);
   const { code, message, suggestion, logLines } = symptom;
   const { headline } = wordsOf(finding ?? { symptom });
@@ -86,8 +94,8 @@ function ProblemCard({ symptom, finding, namesPods, hasLogs }: ProblemCardProps)
         <>
           <p className={styles['caption']}>
             {t('lastLogLines')}
-            {hasLogs && (
-              <button type="button" className={common['link']} onClick={() => showTab('logs')}>
+            {onOpenLog && (
+              <button type="button" className={common['link']} onClick={() => onOpenLog(quotedLog(symptom, finding))}>
                 {t('openLogs')}
               </button>
             )}
