@@ -1,4 +1,5 @@
 id: challenge-helm
+revision: 2
 variables:
   APP: [news, wiki, forum]
   COUNT: [3, 4, 2]
@@ -15,14 +16,14 @@ files:
     text: ''
 
 setup:
-  - run: helm repo add bitnami https://charts.bitnami.com/bitnami
-  - run: helm install $APP bitnami/nginx --set replicaCount=$COUNT
-  - run: helm upgrade $APP bitnami/nginx --set image.tag=1.82
+  - run: helm repo add cloudpirates https://cloudpirates-io.github.io/helm-charts
+  - run: helm install $APP cloudpirates/nginx --set replicaCount=$COUNT
+  - run: helm upgrade $APP cloudpirates/nginx --set image.tag=1.82
 
 tasks:
   - ask:
-      en: A colleague’s upgrade has broken the release `$APP` of the chart `bitnami/nginx`. Repair it with Helm, and install a second release for trying upgrades first. Use the empty file for values if you like.
-      zh-CN: 同事的一次升级弄坏了 Release `$APP`（Chart 是 `bitnami/nginx`）。请用 Helm 修复它，再安装一个 Release，供以后试验升级。需要的话，可以把值写在空文件里。
+      en: A colleague’s upgrade has broken the release `$APP` of the chart `cloudpirates/nginx`. Repair it with Helm, and install a second release for trying upgrades first. Use the empty file for values if you like.
+      zh-CN: 同事的一次升级弄坏了 Release `$APP`（Chart 是 `cloudpirates/nginx`）。请用 Helm 修复它，再安装一个 Release，供以后试验升级。需要的话，可以把值写在空文件里。
     checklist:
       - text:
           en: '`$APP` has $COUNT pods again, and all are ready'
@@ -41,12 +42,12 @@ tasks:
           - en: The newest revision asks for another number of pods.
             zh-CN: 最新的修订版本设置的 Pod 数量不正确。
       - text:
-          en: The release `trial` runs in the namespace `staging`, with a Service of type ClusterIP
-          zh-CN: Release `trial` 运行在命名空间 `staging` 里，且 Service 类型是 ClusterIP
+          en: The release `trial` runs in the namespace `staging`, with a Service of type NodePort
+          zh-CN: Release `trial` 运行在命名空间 `staging` 里，且 Service 类型是 NodePort
         goal:
           - objects: { kind: secrets, namespace: staging, selector: 'owner=helm,name=trial,status=deployed' }
           - objects: { kind: deployment, name: trial-nginx, namespace: staging, where: { status.readyReplicas: { min: 1 } } }
-          - output: { of: helm get manifest trial -n staging, contains: 'type: ClusterIP' }
+          - output: { of: helm get manifest trial -n staging, contains: 'type: NodePort' }
         unmet:
           - en: The namespace `staging` has no release `trial`, or its installation failed.
             zh-CN: 命名空间 `staging` 里还没有 Release `trial`，或者安装失败了。
@@ -72,18 +73,18 @@ tasks:
       - &back
         run: helm rollback $APP 1
       - &trial
-        run: helm install trial bitnami/nginx -n staging --create-namespace --set service.type=ClusterIP
+        run: helm install trial cloudpirates/nginx -n staging --create-namespace --set service.type=NodePort
     alternatives:
-      - - run: helm upgrade $APP bitnami/nginx --set replicaCount=$COUNT,image.tag=1.27
+      - - run: helm upgrade $APP cloudpirates/nginx --set replicaCount=$COUNT,image.tag=1.27
         - run: kubectl create namespace staging
-        - run: helm install trial bitnami/nginx -n staging -f $APP-values.yaml
-          files: [{ name: $APP-values.yaml, text: 'service: {type: ClusterIP}' }]
+        - run: helm install trial cloudpirates/nginx -n staging -f $APP-values.yaml
+          files: [{ name: $APP-values.yaml, text: 'service: {type: NodePort}' }]
     nearMisses:
-      - actions: [run: helm upgrade $APP bitnami/nginx --set image.tag=1.28, *trial]
+      - actions: [run: helm upgrade $APP cloudpirates/nginx --set image.tag=1.28, *trial]
         fails: 1
       - actions: [run: kubectl rollout undo deployment $APP-nginx, run: kubectl scale deployment $APP-nginx --replicas=$COUNT, *trial]
         fails: 2
-      - actions: [*back, run: helm install trial bitnami/nginx -n staging --create-namespace --set type=ClusterIP]
+      - actions: [*back, run: helm install trial cloudpirates/nginx -n staging --create-namespace --set type=NodePort]
         fails: 3
 
 debrief:

@@ -1,5 +1,5 @@
 id: helm-releases
-revision: 2
+revision: 3
 title:
   en: Install, upgrade and roll back with Helm
   zh-CN: 用 Helm 安装、升级和回滚
@@ -17,16 +17,16 @@ files:
       replicaCount: 3
 
 setup:
-  - run: helm repo add bitnami https://charts.bitnami.com/bitnami
+  - run: helm repo add cloudpirates https://cloudpirates-io.github.io/helm-charts
 
 tasks:
   - ask:
-      en: 'A **chart** is a package of templates for manifests, and a **release** is one installation of it. Install the chart `nginx` from the repository `bitnami` as the release `shop`: `$ helm install shop bitnami/nginx`'
-      zh-CN: '**Chart** 是一组清单模板，每安装一次就得到一个 **Release**。从仓库 `bitnami` 安装 Chart `nginx`，Release 取名为 `shop`：`$ helm install shop bitnami/nginx`'
+      en: 'A **chart** is a package of templates for manifests, and a **release** is one installation of it. Install the chart `nginx` from the repository `cloudpirates` as the release `shop`: `$ helm install shop cloudpirates/nginx`'
+      zh-CN: '**Chart** 是一组清单模板，每安装一次就得到一个 **Release**。从仓库 `cloudpirates` 安装 Chart `nginx`，Release 取名为 `shop`：`$ helm install shop cloudpirates/nginx`'
     hints:
       - text:
-          en: The release’s name comes first, and then the chart. The repository was added for you with `$ helm repo add`, and holds Wheelhouse’s own small charts.
-          zh-CN: 先写 Release 的名字，再写 Chart。仓库已经用 `$ helm repo add` 添加好了，里面是 Wheelhouse 自带的几个小 Chart。
+          en: The release’s name comes first, and then the chart. The repository was added for you with `$ helm repo add cloudpirates https://cloudpirates-io.github.io/helm-charts`. Here it holds smaller stand-ins for its charts.
+          zh-CN: 先写 Release 的名字，再写 Chart。仓库已经用 `$ helm repo add cloudpirates https://cloudpirates-io.github.io/helm-charts` 添加好了。在这里，其中的 Chart 由简化的替身代替。
     wanted:
       en: The release `shop`, with one ready pod.
       zh-CN: 名为 `shop` 的 Release，有一个就绪的 Pod。
@@ -34,16 +34,16 @@ tasks:
       - objects: { kind: secrets, selector: 'owner=helm,name=shop,status=deployed' }
       - objects: { kind: deployment, name: shop-nginx, where: { status.readyReplicas: { min: 1 } } }
     solution:
-      run: helm install shop bitnami/nginx
+      run: helm install shop cloudpirates/nginx
     nearMisses:
-      - actions: { run: helm install nginx bitnami/nginx }
+      - actions: { run: helm install nginx cloudpirates/nginx }
     learned:
       en: Helm put the chart’s **values** into its templates, and sent an ordinary Deployment and Service. Select a value in the view to see the field that it became.
       zh-CN: Helm 把 Chart 的**值**填进模板，再把普通的 Deployment 和 Service 发给集群。在视图中选中一个值，就能看到它对应哪个字段。
 
   - ask:
-      en: 'Find the value that becomes the Deployment’s `replicas`, and set it to 3: `$ helm upgrade shop bitnami/nginx --set NAME=3`'
-      zh-CN: 找出哪个值对应 Deployment 的 `replicas`，把它设为 3：`$ helm upgrade shop bitnami/nginx --set NAME=3`
+      en: 'Find the value that becomes the Deployment’s `replicas`, and set it to 3: `$ helm upgrade shop cloudpirates/nginx --set NAME=3`'
+      zh-CN: 找出哪个值对应 Deployment 的 `replicas`，把它设为 3：`$ helm upgrade shop cloudpirates/nginx --set NAME=3`
     hints:
       - when:
           - objects: { kind: deployment, name: shop-nginx, where: { spec.replicas: 3 } }
@@ -55,14 +55,14 @@ tasks:
           - output: { of: helm get values shop, contains: ': 3' }
           - not: { output: { of: helm get values shop, contains: 'replicaCount:' } }
         text:
-          en: Helm accepts any name after `--set`, but yours is not the value that becomes `replicas`. List the names with `$ helm show values bitnami/nginx`
-          zh-CN: 'Helm 不检查 `--set` 后面的名字，但你写的并不是 `replicas` 对应的那个值。用 `$ helm show values bitnami/nginx` 列出所有的名字。'
+          en: Helm accepts any name after `--set`, but yours is not the value that becomes `replicas`. List the names with `$ helm show values cloudpirates/nginx`
+          zh-CN: 'Helm 不检查 `--set` 后面的名字，但你写的并不是 `replicas` 对应的那个值。用 `$ helm show values cloudpirates/nginx` 列出所有的名字。'
       - text:
-          en: Select the line with `replicas` in the right column, or list the values with `$ helm show values bitnami/nginx`
-          zh-CN: 在右边一栏选中 `replicas` 所在的行，或者用 `$ helm show values bitnami/nginx` 列出所有的值。
+          en: Select the line with `replicas` in the right column, or list the values with `$ helm show values cloudpirates/nginx`
+          zh-CN: 在右边一栏选中 `replicas` 所在的行，或者用 `$ helm show values cloudpirates/nginx` 列出所有的值。
       - text:
-          en: Type `$ helm upgrade shop bitnami/nginx --set replicaCount=3`
-          zh-CN: 输入 `$ helm upgrade shop bitnami/nginx --set replicaCount=3`
+          en: Type `$ helm upgrade shop cloudpirates/nginx --set replicaCount=3`
+          zh-CN: 输入 `$ helm upgrade shop cloudpirates/nginx --set replicaCount=3`
     wanted:
       en: Three ready pods, because a value of the release asks for them.
       zh-CN: 三个就绪的 Pod，而且这个数量来自 Release 的值。
@@ -70,17 +70,17 @@ tasks:
       - objects: { kind: deployment, name: shop-nginx, where: &three { spec.replicas: 3, status.readyReplicas: 3 } }
       - output: { of: helm get values shop, contains: 'replicaCount: 3' }
     solution:
-      run: helm upgrade shop bitnami/nginx --set replicaCount=3
+      run: helm upgrade shop cloudpirates/nginx --set replicaCount=3
     nearMisses:
-      - actions: { run: helm upgrade shop bitnami/nginx --set replicas=3 }
+      - actions: { run: helm upgrade shop cloudpirates/nginx --set replicas=3 }
       - actions: { run: kubectl scale deployment shop-nginx --replicas=3 }
     learned:
       en: Your value overrides the chart’s default. Each upgrade makes a new **revision** of the release, which Helm stores as a Secret.
       zh-CN: 你的值覆盖了 Chart 的默认值。每次升级都会产生一个新的**修订版本**，Helm 把它存成一个 Secret。
 
   - ask:
-      en: 'Now change the image, and nothing else: `$ helm upgrade shop bitnami/nginx --set image.tag=1.27`'
-      zh-CN: 现在只修改镜像：`$ helm upgrade shop bitnami/nginx --set image.tag=1.27`
+      en: 'Now change the image, and nothing else: `$ helm upgrade shop cloudpirates/nginx --set image.tag=1.27`'
+      zh-CN: 现在只修改镜像：`$ helm upgrade shop cloudpirates/nginx --set image.tag=1.27`
     predict:
       - ask:
           en: The release has three pods, and the chart’s default is one. You will upgrade it with only `--set image.tag=1.27`. How many pods does it have then?
@@ -107,7 +107,7 @@ tasks:
               zh-CN: 升级修改的是同一个 Deployment，它会换掉旧的 Pod。
         experiment:
           actions: &retag
-            run: helm upgrade shop bitnami/nginx --set image.tag=1.27
+            run: helm upgrade shop cloudpirates/nginx --set image.tag=1.27
           goal:
             objects: { kind: pods, selector: app.kubernetes.io/instance=shop, count: 1 }
     hints:
@@ -183,8 +183,8 @@ tasks:
       zh-CN: Helm 重新发送了那个修订版本里保存的对象。回滚恢复的只是清单，不包括应用的数据。
 
   - ask:
-      en: 'A file does not forget. Add the tag `"1.27"` to `shop-values.yaml`, as `tag` below `image`. Then type `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`'
-      zh-CN: 把值写进文件就不会遗漏。在 `shop-values.yaml` 里加上 `image`，在它下面把 `tag` 设为 `"1.27"`。然后输入 `$ helm upgrade shop bitnami/nginx -f shop-values.yaml`
+      en: 'A file does not forget. Add the tag `"1.27"` to `shop-values.yaml`, as `tag` below `image`. Then type `$ helm upgrade shop cloudpirates/nginx -f shop-values.yaml`'
+      zh-CN: 把值写进文件就不会遗漏。在 `shop-values.yaml` 里加上 `image`，在它下面把 `tag` 设为 `"1.27"`。然后输入 `$ helm upgrade shop cloudpirates/nginx -f shop-values.yaml`
     hints:
       - when:
           any:
@@ -211,7 +211,7 @@ tasks:
       - output: { of: helm get values shop, contains: '1.27' }
       - *fromFile
     solution:
-      run: helm upgrade shop bitnami/nginx -f shop-values.yaml
+      run: helm upgrade shop cloudpirates/nginx -f shop-values.yaml
       files:
         - name: shop-values.yaml
           text: |
@@ -220,7 +220,7 @@ tasks:
             image:
               tag: "1.27"
     nearMisses:
-      - actions: { run: helm upgrade shop bitnami/nginx -f shop-values.yaml }
+      - actions: { run: helm upgrade shop cloudpirates/nginx -f shop-values.yaml }
     learned:
       en: The release now has both values. Keep them in a file under version control, and give that file to every upgrade.
       zh-CN: 现在 Release 同时有了这两个值。请把值写在文件里并纳入版本控制，每次升级都带上这个文件。

@@ -76,7 +76,7 @@ test('another kind of probe than the task’s is named', async () => {
 
 test('a field that kubectl has taken from Helm is named, with the way on', async () => {
   const { act } = await openTask('helm-releases', 3);
-  const upgrade = 'helm upgrade shop bitnami/nginx --set image.tag=1.27';
+  const upgrade = 'helm upgrade shop cloudpirates/nginx --set image.tag=1.27';
 
   expect(await act('kubectl scale deployment shop-nginx --replicas=2')).toMatchObject({ cause: { kind: 'obstacle' } });
   expect(await act(upgrade)).toMatchObject(because('--force-conflicts'));
