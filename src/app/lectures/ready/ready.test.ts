@@ -59,6 +59,14 @@ test('a step that would change the cluster unseen is left out', () => {
   expect(JSON.stringify(shown.stops)).not.toContain('--overwrite');
 });
 
+test.each(LANGUAGES)('the class hears in %s that ingress-nginx is retired, and of the Gateway API', (language) => {
+  const index = READY_LECTURES.traffic.indexOf('ingress');
+  const headings = presentedStops(lectureDemo('traffic', index, readExplainer('ingress'))).map(({ name }) => name[language]);
+
+  expect(headings).toContainEqual(expect.stringMatching(/ingress-nginx.*retired|退役.*ingress-nginx/));
+  expect(partTexts('traffic', language)[index]?.after[0]).toMatch(/ingress-nginx.*2026[^]*Gateway API/);
+});
+
 test('no step is shown in two lectures', () => {
   const steps = READY_LECTURE_IDS.flatMap(demosOf).flatMap((demo) => presentedStops(demo).map(({ name }) => `${demo.id} ${name.en}`));
   expect(new Set(steps).size).toBe(steps.length);

@@ -73,7 +73,7 @@ const INGRESS: Selection = {
       subject: [],
     },
     2: {
-      name: text('We install an Ingress controller', '装上 Ingress 控制器'),
+      name: text('We install an Ingress controller: ingress-nginx, now retired', '装上 Ingress 控制器：现已退役的 ingress-nginx'),
       says: text('It is a program in a pod. All visitors go to it first.', '它是 Pod 里的一个程序，所有访客都先到它这里。'),
       subject: [CONTROLLER],
       scene: ONLY_NODES,
