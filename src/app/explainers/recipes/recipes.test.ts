@@ -43,6 +43,15 @@ test.each(RECIPES.filter(({ isSimulated }) => isSimulated))('the sheet of $id ha
   }
 });
 
+test('a command for a real cluster names its context', () => {
+  const commands = RECIPES.filter(({ isSimulated }) => !isSimulated)
+    .flatMap((recipe) => recipe.commands.flatMap(({ run }) => run.split(' | ')))
+    .filter((command) => /^(?:kubectl|helm|velero) /.test(command));
+
+  expect(commands.length).toBeGreaterThan(20);
+  expect(commands.filter((command) => !/^(?:kubectl --context|helm --kube-context|velero --kubecontext) /.test(command))).toEqual([]);
+});
+
 test('a mistake in a file is reported with its place', () => {
   expect(() => compileRecipes('tls', '- { id: first, explainer: nothing }')).toThrow(/tls\.yaml[^]*at \[0\]\.explainer/);
 });

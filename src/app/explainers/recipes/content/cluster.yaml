@@ -11,7 +11,7 @@
   simulated: false
   commands:
     - minikube start
-    - kubectl get nodes
+    - kubectl --context minikube get nodes
   docs: /docs/tasks/tools/
   explainer: cluster-setup
 
@@ -175,8 +175,8 @@
     zh-CN: Kubernetes 不自带 Ingress 控制器，而多数教程使用的 ingress-nginx 自 2026 年 3 月起已停止维护。请安装一个仍在维护的控制器，例如 Traefik，并在 Ingress 里写明它的 IngressClass。控制器的 Service 是 LoadBalancer 类型，不在云上时需要 MetalLB，或者使用它的节点端口。
   simulated: false
   commands:
-    - helm install traefik traefik --repo https://traefik.github.io/charts -n traefik --create-namespace
-    - kubectl get ingressclasses
+    - helm --kube-context CONTEXT install traefik traefik --repo https://traefik.github.io/charts -n traefik --create-namespace
+    - kubectl --context CONTEXT get ingressclasses
   docs: /docs/concepts/services-networking/ingress-controllers/
   explainer: ingress
 
@@ -192,9 +192,9 @@
     zh-CN: minikube 和 kind 自带默认的 StorageClass，kubeadm 搭建的集群却没有，所以没有组件为 PVC 创建卷。请安装一个制备器，例如 local-path-provisioner（数据只存在一个节点的磁盘上），或 NFS CSI 驱动（用共享服务器）。然后把它的 StorageClass 设为默认，供没有指定 StorageClass 的 PVC 使用。
   simulated: false
   commands:
-    - kubectl get storageclasses
-    - kubectl apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml
-    - kubectl annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true
+    - kubectl --context CONTEXT get storageclasses
+    - kubectl --context CONTEXT apply -f https://raw.githubusercontent.com/rancher/local-path-provisioner/v0.0.37/deploy/local-path-storage.yaml
+    - kubectl --context CONTEXT annotate storageclass local-path storageclass.kubernetes.io/is-default-class=true
   docs: /docs/tasks/administer-cluster/change-default-storage-class/
   explainer: volumes
 
@@ -210,8 +210,8 @@
     zh-CN: '`kubectl top` 和自动扩缩都依赖 metrics-server，而 kubeadm 和 kind 不会安装它。如果它的 Pod 因 x509 错误一直未就绪，说明 kubelet 用的是自签名证书，测试集群里可以加上参数 `--kubelet-insecure-tls`。Pod 没有设置 CPU 请求值时，HPA 同样会显示 `<unknown>`。'
   simulated: false
   commands:
-    - kubectl apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
-    - kubectl top nodes
+    - kubectl --context CONTEXT apply -f https://github.com/kubernetes-sigs/metrics-server/releases/latest/download/components.yaml
+    - kubectl --context CONTEXT top nodes
   docs: https://github.com/kubernetes-sigs/metrics-server
   explainer: logs-and-metrics
 
@@ -227,11 +227,11 @@
     zh-CN: Kubernetes Dashboard 已停止维护，官方建议改用 Headlamp，它可以装在桌面上，也可以装在集群里。这两者装在集群里时都可以通过 `kubectl port-forward` 访问，并用服务账号的令牌登录。登录后的权限就是这个服务账号的权限。
   simulated: false
   commands:
-    - helm install headlamp headlamp --repo https://kubernetes-sigs.github.io/headlamp/ -n kube-system
-    - kubectl create serviceaccount viewer
-    - kubectl create clusterrolebinding viewer --clusterrole=view --serviceaccount=default:viewer
-    - kubectl create token viewer
-    - kubectl port-forward -n kube-system service/headlamp 8080:80
+    - helm --kube-context CONTEXT install headlamp headlamp --repo https://kubernetes-sigs.github.io/headlamp/ -n kube-system
+    - kubectl --context CONTEXT create serviceaccount viewer
+    - kubectl --context CONTEXT create clusterrolebinding viewer --clusterrole=view --serviceaccount=default:viewer
+    - kubectl --context CONTEXT create token viewer
+    - kubectl --context CONTEXT port-forward -n kube-system service/headlamp 8080:80
   docs: https://headlamp.dev/docs/latest/installation/
 
 - id: monitoring
@@ -246,8 +246,8 @@
     zh-CN: 'Kubernetes 不保存历史指标，也不发送告警。Helm Chart kube-prometheus-stack 会安装 Prometheus、Alertmanager 和 Grafana，并带有节点和 Pod 的仪表板。要采集应用自己的指标，再添加一个带 `release: monitoring` 标签的 ServiceMonitor。'
   simulated: false
   commands:
-    - helm install monitoring kube-prometheus-stack --repo https://prometheus-community.github.io/helm-charts -n monitoring --create-namespace
-    - kubectl get secret monitoring-grafana -n monitoring -o jsonpath='{.data.admin-password}' | base64 -d
-    - kubectl port-forward -n monitoring service/monitoring-grafana 3000:80
+    - helm --kube-context CONTEXT install monitoring kube-prometheus-stack --repo https://prometheus-community.github.io/helm-charts -n monitoring --create-namespace
+    - kubectl --context CONTEXT get secret monitoring-grafana -n monitoring -o jsonpath='{.data.admin-password}' | base64 -d
+    - kubectl --context CONTEXT port-forward -n monitoring service/monitoring-grafana 3000:80
   docs: https://github.com/prometheus-community/helm-charts/tree/main/charts/kube-prometheus-stack
   explainer: logs-and-metrics

@@ -53,7 +53,7 @@
             ports:
               - {containerPort: 80, hostPort: 80}
   commands:
-    - kubectl apply -f pod.yaml
+    - kubectl --context CONTEXT apply -f pod.yaml
   docs: /docs/concepts/services-networking/service/#type-nodeport
   explainer: service-types
 
@@ -69,7 +69,7 @@
     zh-CN: 在 Pod 里，`localhost` 指的是 Pod 自己。你的电脑在 minikube 里叫 `host.minikube.internal`，在 Docker Desktop 里叫 `host.docker.internal`；Pod 所在节点的地址是它的 `status.hostIP`。宿主机程序通常要监听 `0.0.0.0`，这样整个局域网都能访问，所以防火墙应只对集群放行。
   simulated: false
   commands:
-    - kubectl run test --image=busybox:1.36 --rm -it --restart=Never -- nc -zv host.minikube.internal 5432
+    - kubectl --context minikube run test --image=busybox:1.36 --rm -it --restart=Never -- nc -zv host.minikube.internal 5432
   docs: https://minikube.sigs.k8s.io/docs/handbook/host-access/
   explainer: pod-network
 

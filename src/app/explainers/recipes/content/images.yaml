@@ -105,9 +105,9 @@
     zh-CN: 本机的 `docker login` 对集群不起作用，要把 Harbor、Docker Hub 等仓库的登录凭据存进 Pod 所在命名空间的 Secret。然后在 Pod 规约的 `imagePullSecrets` 里引用它；也可以写在服务账号上，之后新建的 Pod 都会带上。请使用只能拉取镜像的令牌，因为能读到这个 Secret 或 Shell 历史的人都能拿到它。
   simulated: false
   commands:
-    - kubectl create secret docker-registry registry-login --docker-server=registry.example.com --docker-username=USER --docker-password=TOKEN
-    - kubectl patch serviceaccount default -p '{"imagePullSecrets":[{"name":"registry-login"}]}'
-    - kubectl create deployment app --image=registry.example.com/team/app:v1
+    - kubectl --context CONTEXT create secret docker-registry registry-login --docker-server=registry.example.com --docker-username=USER --docker-password=TOKEN
+    - kubectl --context CONTEXT patch serviceaccount default -p '{"imagePullSecrets":[{"name":"registry-login"}]}'
+    - kubectl --context CONTEXT create deployment app --image=registry.example.com/team/app:v1
   docs: /docs/tasks/configure-pod-container/pull-image-private-registry/
   explainer: images
 

@@ -191,6 +191,6 @@
     - mkdir -p ~/.kube
     - sudo cp -i /etc/kubernetes/admin.conf ~/.kube/config
     - sudo chown "$USER" ~/.kube/config
-    - kubectl cluster-info
+    - kubectl --context CONTEXT cluster-info
   docs: /docs/tasks/debug/debug-cluster/troubleshoot-kubectl/
   explainer: api-request

@@ -111,9 +111,9 @@
     zh-CN: Kubernetes 没有用户对象：用户就是客户端证书或身份提供方的令牌里写的名字。用 kubeadm 搭建的集群，在控制平面机器上用一条命令就能生成带这种证书的 kubeconfig；不加 `--config` 的话，里面写的是这台机器的地址，而不是集群的 `controlPlaneEndpoint`。证书无法吊销，所以有效期要短，权限则通过 RoleBinding 授予。
   simulated: false
   commands:
-    - kubectl get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' > cluster.yaml
+    - kubectl --context CONTEXT get configmap kubeadm-config -n kube-system -o jsonpath='{.data.ClusterConfiguration}' > cluster.yaml
     - sudo kubeadm kubeconfig user --config=cluster.yaml --client-name=anna --validity-period=720h > anna.conf
-    - kubectl create rolebinding anna-edits --clusterrole=edit --user=anna -n shop
+    - kubectl --context CONTEXT create rolebinding anna-edits --clusterrole=edit --user=anna -n shop
   docs: /docs/tasks/administer-cluster/kubeadm/kubeadm-certs/#kubeconfig-additional-users
   explainer: rbac
 
@@ -188,6 +188,6 @@
     zh-CN: 默认情况下，Secret 在 etcd 里没有加密。用 `--encryption-provider-config` 给 API 服务器指定一份 EncryptionConfiguration，然后像下面这样把所有 Secret 重写一遍；务必备份密钥，丢了就再也读不出来。不要把明文的 Secret 提交到 Git：可以用 Sealed Secrets 或 SOPS 加密，或者从外部的密钥库获取。
   simulated: false
   commands:
-    - kubectl get secrets -A -o json | kubectl replace -f -
+    - kubectl --context CONTEXT get secrets -A -o json | kubectl --context CONTEXT replace -f -
   docs: /docs/tasks/administer-cluster/encrypt-data/
   explainer: configuration

@@ -11,8 +11,8 @@
   simulated: false
   commands:
     - openssl req -x509 -newkey rsa:2048 -nodes -keyout tls.key -out tls.crt -subj /CN=shop.example.com -addext subjectAltName=DNS:shop.example.com
-    - kubectl create secret tls shop-tls --cert=tls.crt --key=tls.key
-    - kubectl create ingress shop --class=traefik --rule='shop.example.com/*=web:80,tls=shop-tls'
+    - kubectl --context CONTEXT create secret tls shop-tls --cert=tls.crt --key=tls.key
+    - kubectl --context CONTEXT create ingress shop --class=traefik --rule='shop.example.com/*=web:80,tls=shop-tls'
   docs: /docs/concepts/services-networking/ingress/#tls
   explainer: ingress
 
@@ -28,9 +28,9 @@
     zh-CN: 安装 cert-manager，为 Let’s Encrypt 创建一个 ClusterIssuer，再在带有 `tls` 部分的 Ingress 上用注解引用它。cert-manager 会把证书写入那个 Secret，并按时续期。Certificate 一直未就绪时请查看它的 Challenge：HTTP 验证要求能从公网通过该域名的 80 端口访问你的控制器。
   simulated: false
   commands:
-    - kubectl annotate ingress shop cert-manager.io/cluster-issuer=letsencrypt
-    - kubectl get certificates
-    - kubectl describe challenges
+    - kubectl --context CONTEXT annotate ingress shop cert-manager.io/cluster-issuer=letsencrypt
+    - kubectl --context CONTEXT get certificates
+    - kubectl --context CONTEXT describe challenges
   docs: https://cert-manager.io/docs/usage/ingress/
   explainer: ingress
 
@@ -60,7 +60,7 @@
               - name: own-ca
                 configMap: {name: own-ca}
   commands:
-    - kubectl create configmap own-ca --from-file=ca.crt
-    - kubectl patch deployment app --patch-file=trust.yaml
+    - kubectl --context CONTEXT create configmap own-ca --from-file=ca.crt
+    - kubectl --context CONTEXT patch deployment app --patch-file=trust.yaml
   docs: /docs/tasks/tls/managing-tls-in-a-cluster/
   explainer: configuration

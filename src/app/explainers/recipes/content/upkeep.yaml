@@ -84,8 +84,8 @@
     zh-CN: Git 里的清单能恢复对象，却恢复不了数据。Velero 把命名空间里的对象保存到对象存储，卷里的数据则要配置了快照或文件备份才会保存；之后可以恢复到同一个或另一个集群，已存在的对象会被跳过。数据库还应单独导出备份，并且演练恢复过程。
   simulated: false
   commands:
-    - velero backup create shop-1 --include-namespaces=shop --wait
-    - velero restore create --from-backup=shop-1
+    - velero --kubecontext CONTEXT backup create shop-1 --include-namespaces=shop --wait
+    - velero --kubecontext CONTEXT restore create --from-backup=shop-1
   docs: https://velero.io/docs/main/
   explainer: volumes
 

@@ -44,6 +44,7 @@ function RecipeItem({ recipe, ...props }: RecipeListProps & { readonly recipe: R
   const { language, openId, renderTry, renderExplainerLink } = props;
   const texts = RECIPE_TEXTS[language];
   const { id, question, answer, isSimulated, explainer } = recipe;
+  const needsContext = recipe.commands.some(({ run }) => run.includes('context CONTEXT'));
   const docs = docsAddressOf(recipe, texts.docsSite);
   return (
     <details id={recipeElementId(id)} open={id === openId} data-testid="recipe" data-id={id}>
@@ -53,6 +54,7 @@ function RecipeItem({ recipe, ...props }: RecipeListProps & { readonly recipe: R
       <div className="recipe-body">
         <Answer markup={answer[language]} />
         <Steps recipe={recipe} />
+        {needsContext && <Answer markup={texts.context} />}
         <p className="recipe-links">
           {isSimulated && renderTry(recipe)}
           <span>{isSimulated ? texts.tryHint : texts.onlyReal}</span>
