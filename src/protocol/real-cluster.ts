@@ -37,4 +37,6 @@ export interface KindExportAnswer {
   readonly files: readonly { readonly name: string; readonly text: string }[];
   /** The shell commands that create the cluster from the files. */
   readonly commands: readonly string[];
+  /** The claims in `manifests.yaml` for which kind creates no volume, because of their access modes. */
+  readonly refusedClaims: readonly string[];
 }

@@ -19,7 +19,9 @@ export default {
     unpack: 'Download the files, unpack them, and run these commands in their folder.',
     with: 'With {{tool}}',
     copy: 'Copy the commands for {{tool}}',
-    visit: 'Then open {{address}}. Your computer has no cloud load balancer, so the last command stands in for it, and must keep running.',
+    visit:
+      'Keep the last command running, and open {{address}}. It sends every visit to the same pod. This cluster has no load balancer to share them among the replicas.',
+    context: 'Your current kubectl context stays as it is. To reach the site’s cluster, begin your own kubectl commands as these do.',
     download: 'Download the files',
   },
 } as const;

@@ -40,6 +40,8 @@ export default {
     readme: {
       title: 'Run this cluster with kind',
       needs: 'You need Docker, kind and kubectl. Run these commands in this folder:',
+      sharedClaims:
+        'kind’s StorageClass standard refuses ReadWriteMany and ReadOnlyMany, so these claims would stay Pending: {{claims}}. Before you run the commands, edit {{file}}: set their accessModes to ReadWriteOnce, and remove any storageClassName. Pods that share a claim must then run on the same node.',
       watch: 'To see the real cluster in Wheelhouse:',
       differences:
         'Each kind node reports the CPU and memory of your whole machine. kind has no metrics-server and no load balancer, and it pulls images from real registries, so push your own images first.',

@@ -39,6 +39,8 @@ export default {
     readme: {
       title: '用 kind 运行这个集群',
       needs: '需要先安装 Docker、kind 和 kubectl，然后在本目录中运行：',
+      sharedClaims:
+        'kind 的 StorageClass standard 不支持 ReadWriteMany 和 ReadOnlyMany，以下 PVC 会一直处于 Pending 状态：{{claims}}。运行命令之前，请修改 {{file}}：把它们的 accessModes 改为 ReadWriteOnce；如果写了 storageClassName，请删掉。这样修改后，共用一个 PVC 的 Pod 必须运行在同一个节点上。',
       watch: '在 Wheelhouse 中查看真实集群：',
       differences:
         '每个 kind 节点报告的都是整台机器的 CPU 和内存。kind 没有 metrics-server 和负载均衡器，而且会从真实的镜像仓库拉取镜像，所以请先推送你自己的镜像。',

@@ -18,8 +18,11 @@ test('the finished site has the student’s own files, and its commands build th
   const site = finishedSiteOf(left);
 
   expect(site).toMatchObject({ files: left.files, replicas: 8 });
-  expect(localCommands('kind', site).slice(1, 3)).toEqual(['docker build -t student/site:v7 .', 'kind load docker-image student/site:v7']);
-  expect(localCommands('minikube', site)).toContain('minikube image load student/site:v7');
+  expect(localCommands('kind', site).slice(1, 3)).toEqual([
+    'docker build -t student/site:v7 .',
+    'kind load docker-image --name my-site student/site:v7',
+  ]);
+  expect(localCommands('minikube', site)).toContain('minikube image load --profile my-site student/site:v7');
 });
 
 test('a site without files is completed, with the student’s words', () => {

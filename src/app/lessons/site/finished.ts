@@ -1,6 +1,6 @@
 // The site at the end of the core path: what it consists of, and how it runs on a real cluster.
 import type { SiteStart } from '#app/state/clusters/cluster.ts';
-import { readManifest, valueAt } from '../format/manifest-edits.ts';
+import { type ManifestDocument, readManifest, valueAt } from '../format/manifest-edits.ts';
 import { MANIFEST } from './site.ts';
 import { SITE_CONTAINER } from './stage.ts';
 import { imageAt } from './standard.ts';
@@ -21,8 +21,12 @@ const OBJECTS = ['Deployment/site', 'Service/site', 'ConfigMap/site', 'Deploymen
 /** The image's name goes into commands for a real shell, so only the names that the lessons use are taken from a file. */
 const OWN_IMAGE = /^student\/site:v\d{1,3}$/;
 
+function documentsOf(site: SiteStart): readonly ManifestDocument[] {
+  return readManifest(site.files.find(({ name }) => name === MANIFEST)?.text ?? '');
+}
+
 function read(site: SiteStart): FinishedSite | undefined {
-  const documents = readManifest(site.files.find(({ name }) => name === MANIFEST)?.text ?? '');
+  const documents = documentsOf(site);
   const deployment = documents.find(({ key }) => key === 'Deployment/site')?.value;
   const image = valueAt(deployment, `${SITE_CONTAINER}.image`);
   const replicas = valueAt(deployment, 'spec.replicas') ?? 1;
@@ -39,14 +43,37 @@ export function finishedSiteOf(left: SiteStart): FinishedSite {
   return read({ ...fitted, files }) ?? read(fitted) ?? { ...fitted, image: imageAt('uploads') ?? '', replicas: 1 };
 }
 
-/** Neither tool has a load balancer by default, and its nodes cannot pull the student's image. */
+const CLUSTER = 'my-site';
+/** kind always switches the current context of the file that it writes. The file is outside the folder that goes to `docker build`. */
+const KIND_KUBECONFIG = `--kubeconfig "$HOME/.kube/${CLUSTER}"`;
+
+const TOOL_COMMANDS: Readonly<Record<LocalTool, Readonly<Record<'create' | 'load' | 'kubectl', string>>>> = {
+  kind: {
+    create: `kind create cluster --name ${CLUSTER} ${KIND_KUBECONFIG}`,
+    load: `kind load docker-image --name ${CLUSTER}`,
+    kubectl: `kubectl --context kind-${CLUSTER} ${KIND_KUBECONFIG}`,
+  },
+  minikube: {
+    create: `minikube start --profile ${CLUSTER} --keep-context`,
+    load: `minikube image load --profile ${CLUSTER}`,
+    kubectl: `kubectl --context ${CLUSTER}`,
+  },
+};
+
+/**
+ * Pasted lines go on after one has failed, so each names the site's own cluster. Neither tool has a load balancer by default, and its
+ * nodes cannot pull the student's image.
+ */
 export function localCommands(tool: LocalTool, { image }: FinishedSite): readonly string[] {
+  const { create, load, kubectl } = TOOL_COMMANDS[tool];
   return [
-    tool === 'kind' ? 'kind create cluster' : 'minikube start',
+    create,
     `docker build -t ${image} .`,
-    tool === 'kind' ? `kind load docker-image ${image}` : `minikube image load ${image}`,
-    `kubectl apply -f ${MANIFEST}`,
-    'kubectl rollout status deployment/site',
-    'kubectl port-forward service/site 8080:80',
+    `${load} ${image}`,
+    `${kubectl} apply -f ${MANIFEST}`,
+    `${kubectl} rollout status deployment/site`,
+    `${kubectl} port-forward service/site 8080:80`,
   ];
 }
+
+export const objectsOf = (site: SiteStart): readonly unknown[] => documentsOf(site).map(({ value }) => value);

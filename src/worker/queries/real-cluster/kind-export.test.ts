@@ -48,7 +48,7 @@ it('describes the same nodes for kind', () => {
   });
   expect(textOf('kind.yaml')).not.toContain('node-role');
   expect(exported.commands).toEqual([
-    'kind create cluster --config kind.yaml',
+    'kind create cluster --name wheelhouse --config kind.yaml',
     'kubectl --context kind-wheelhouse label node node-1 --overwrite node-role.kubernetes.io/db=yes',
     'kubectl --context kind-wheelhouse cordon node-2',
     'kubectl --context kind-wheelhouse apply -f manifests.yaml',

@@ -1,5 +1,6 @@
 // Writes the user's objects as manifests, and the cluster's nodes as a configuration for kind.
 import { stringify } from 'yaml';
+import { claimsRefusedByKind } from '#lib/kubernetes/kind-storage.ts';
 import { isSystemNamespace } from '#lib/kubernetes/workload.ts';
 import type { KindExportAnswer } from '#protocol/real-cluster.ts';
 import { quote } from '#lib/shell/quote.ts';
@@ -101,12 +102,14 @@ export function kindExportAnswer(kernel: Kernel, picture: Picture): KindExportAn
       ...manifests.map((file) => ({ name: file.name, text: file.objects.map(portableManifest).map(yamlOf).join('---\n') })),
     ],
     commands: [
-      'kind create cluster --config kind.yaml',
+      // Without the flag, the variable KIND_CLUSTER_NAME would override the name in the file.
+      'kind create cluster --name wheelhouse --config kind.yaml',
       ...nodes.flatMap(nodeCommands),
       ...manifests.flatMap(({ name }) => [
         `kubectl --context kind-wheelhouse apply -f ${name}`,
         ...(name === 'crds.yaml' ? ['kubectl --context kind-wheelhouse wait --for=condition=Established -f crds.yaml'] : []),
       ]),
     ],
+    refusedClaims: claimsRefusedByKind(objects),
   };
 }

@@ -1,5 +1,4 @@
 // The site's files, with the commands that run them on kind or minikube.
-import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import { type FinishedSite, LOCAL_ADDRESS, LOCAL_TOOLS, localCommands } from '#app/lessons/site/finished.ts';
 import { download } from '#app/ui/actions/files/actions.ts';
@@ -7,14 +6,10 @@ import { Button } from '#app/ui/kit/Button.tsx';
 import { CopyButton } from '#app/ui/kit/CopyButton.tsx';
 import { Dialog } from '#app/ui/kit/Dialog.tsx';
 import styles from './Closing.module.css';
+import { siteReadme, storageNote } from './site-readme.ts';
 
-function readmeOf(site: FinishedSite, t: TFunction<'closing'>): string {
-  const ways = LOCAL_TOOLS.flatMap((tool) => [`## ${t('home.with', { tool })}`, ['```sh', ...localCommands(tool, site), '```'].join('\n')]);
-  return `${[`# ${t('clusterName')}`, t('home.explain'), ...ways, t('home.visit', { address: `<${LOCAL_ADDRESS}>` })].join('\n\n')}\n`;
-}
-
-function downloadSite(site: FinishedSite, t: TFunction<'closing'>): void {
-  const files = [...site.files, { name: 'README.md', text: readmeOf(site, t) }];
+function downloadSite(site: FinishedSite): void {
+  const files = [...site.files, { name: 'README.md', text: siteReadme(site) }];
   download(({ save, zipFiles }) => save('my-site.zip', zipFiles(files.map((file) => ({ ...file, id: file.name })))));
 }
 
@@ -25,8 +20,9 @@ interface TakeHomeProps {
 
 export function TakeHomeDialog({ site, onClose }: TakeHomeProps): React.JSX.Element {
   const { t } = useTranslation('closing');
+  const storage = storageNote(site);
   const downloadButton = (
-    <Button look="primary" icon="download" data-testid="site-download" onClick={() => downloadSite(site, t)}>
+    <Button look="primary" icon="download" data-testid="site-download" onClick={() => downloadSite(site)}>
       {t('home.download')}
     </Button>
   );
@@ -42,6 +38,7 @@ export function TakeHomeDialog({ site, onClose }: TakeHomeProps): React.JSX.Elem
       actions={downloadButton}
     >
       <p>{t('home.unpack')}</p>
+      {storage && <p>{storage}</p>}
       <div className={styles['ways']}>
         {LOCAL_TOOLS.map((tool) => (
           <section key={tool}>
@@ -54,6 +51,7 @@ export function TakeHomeDialog({ site, onClose }: TakeHomeProps): React.JSX.Elem
         ))}
       </div>
       <p>{t('home.visit', { address: LOCAL_ADDRESS })}</p>
+      <p>{t('home.context')}</p>
     </Dialog>
   );
 }
