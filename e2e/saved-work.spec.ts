@@ -118,6 +118,26 @@ test('files come in, go out, and survive a second tab', async ({ page, context }
     await expect(fileTabs(page)).toHaveText(['web.yaml', '笔记.yaml']);
   });
 
+  await test.step('a closed file outlasts a reload, until it is deleted', async () => {
+    await fileMenu(page, 'new-file');
+    await page.getByRole('button', { name: 'Close untitled.yaml' }).click();
+    await page.getByRole('button', { name: 'Close 笔记.yaml' }).click();
+    await page.reload();
+    await expect(fileTabs(page)).toHaveText(['web.yaml']);
+
+    await fileMenu(page, 'closed-files');
+    await page.getByRole('button', { name: 'Delete untitled.yaml' }).click();
+    await expectAccessible(page, '[data-testid=closed-files-dialog]');
+    await page.getByTestId('closed-delete-confirm').click();
+    await page.getByTestId('closed-restore').click();
+    await page.reload();
+    await expect(fileTabs(page)).toHaveText(['web.yaml', '笔记.yaml']);
+    await page.getByTestId('add-file').click();
+    await expect(page.getByTestId('new-file')).toBeVisible();
+    await expect(page.getByTestId('closed-files')).toHaveCount(0);
+    await page.keyboard.press('Escape');
+  });
+
   await test.step('the picker opens a folder, and a drop opens files', async () => {
     const folder = testInfo.outputPath('app');
     mkdirSync(`${folder}/base`, { recursive: true });

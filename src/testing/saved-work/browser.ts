@@ -8,7 +8,7 @@ import type { SaveProblem } from '#app/state/database.ts';
 import type { KeyValueStore } from '#app/state/storage.ts';
 import type { FileConflict } from '#app/ui/actions/files/file-changes.ts';
 import { FileSync } from '#app/ui/actions/files/file-sync.ts';
-import type { FilesState } from '#app/ui/actions/files/files.ts';
+import type { ClosedFiles, FilesState } from '#app/ui/actions/files/files.ts';
 
 /** `full`: writes throw. `aborted`: writes appear to succeed, but the transaction fails. `denied`: reads fail too. */
 export type Failure = 'full' | 'aborted' | 'denied';
@@ -46,6 +46,7 @@ export class TestPage {
   readonly problems: { clusters?: SaveProblem | undefined; files?: SaveProblem | undefined } = {};
   readonly conflicts: FileConflict[] = [];
   editor: FilesState = { files: [], activeId: undefined };
+  closed: readonly ClosedFiles[] = [];
 
   constructor(localStorage: Map<string, string>, sessionStorage: Map<string, string>) {
     this.sessionStorage = sessionStorage;
@@ -54,6 +55,8 @@ export class TestPage {
     this.fileSync = new FileSync(storage, {
       getState: () => this.editor,
       setState: (state) => (this.editor = state),
+      getClosed: () => this.closed,
+      setClosed: (closed) => (this.closed = closed),
       onProblem: (problem) => (this.problems.files = problem),
       onConflict: (conflict) => this.conflicts.push(conflict),
       onWritten: () => undefined,

@@ -2,7 +2,7 @@
 import { fnv1a } from '#lib/base/prng.ts';
 import { isObject } from '#lib/base/is-object.ts';
 import { randomId } from '#app/state/storage.ts';
-import { type EditorFile, filesBeside, freeName } from './files.ts';
+import { type EditorFile, filesBeside, freeName, isSameFile } from './files.ts';
 
 export interface FileChange {
   readonly id: string;
@@ -26,8 +26,6 @@ export interface MergedFiles {
 }
 
 export const digestOf = (text: string): string => `${text.length}:${fnv1a(text)}`;
-export const isSameFile = (a: EditorFile | undefined, b: EditorFile): boolean =>
-  a?.name === b.name && a.text === b.text && a.lesson === b.lesson;
 
 export function changesBetween(base: readonly EditorFile[], next: readonly EditorFile[]): readonly FileChange[] {
   const before = new Map(base.map((file) => [file.id, file]));
@@ -96,7 +94,7 @@ export function inOrder(files: readonly EditorFile[], ids: readonly string[]): r
   return files.toSorted((a, b) => (ranks.get(a.id) ?? ids.length) - (ranks.get(b.id) ?? ids.length));
 }
 
-const isFile = (value: unknown): value is EditorFile =>
+export const isFile = (value: unknown): value is EditorFile =>
   isObject(value) && ['id', 'name', 'text'].every((key) => typeof value[key] === 'string');
 
 const isChange = (value: unknown): value is FileChange =>
@@ -109,7 +107,8 @@ const isChange = (value: unknown): value is FileChange =>
 export function parseJournal(text: string, stored: readonly EditorFile[]): readonly FileChange[] {
   try {
     const value: unknown = JSON.parse(text);
-    if (Array.isArray(value)) return value.filter(isChange);
+    const changes = isObject(value) && 'changes' in value ? value['changes'] : value;
+    if (Array.isArray(changes)) return changes.filter(isChange);
     const files = isObject(value) && Array.isArray(value['files']) ? value['files'].filter(isFile) : [];
     return changesBetween(stored, files).filter(({ file }) => file !== undefined);
   } catch {

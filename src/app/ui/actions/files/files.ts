@@ -17,11 +17,19 @@ export interface FilesState {
   readonly activeId: string | undefined;
 }
 
-/** A closed file and its tab position, for reopening it. */
-export interface ClosedFile {
-  readonly file: EditorFile;
-  readonly index: number;
+/** The files that were closed together, such as those of a folder. A record never changes. */
+export interface ClosedFiles {
+  readonly id: string;
+  /** In ms since 1970. */
+  readonly closedAt: number;
+  /** The lesson that was open. It may have shown some of the user's own files. */
+  readonly lesson: string | undefined;
+  /** In the order of closing, each with the position that its tab had then. */
+  readonly files: readonly (EditorFile & { readonly index: number })[];
 }
+
+export const isSameFile = (a: EditorFile | undefined, b: EditorFile): boolean =>
+  a?.name === b.name && a.text === b.text && a.lesson === b.lesson;
 
 /** Returns an unused file name: `web.yaml`, or `web-2.yaml` if that is taken. */
 export function freeName(files: readonly EditorFile[], wanted: string): string {
@@ -110,14 +118,18 @@ export function switchFiles(lesson: string | undefined): void {
   setAllFiles(allFiles());
 }
 
+/** Lets the open lesson show these files of the user's own, once `setAllFiles` is called. */
+export function borrowFiles(files: readonly EditorFile[]): void {
+  useFileScope.setState(({ borrowedIds }) => ({ borrowedIds: [...borrowedIds, ...files.map(({ id }) => id)] }));
+}
+
 /** Shows the hidden files, and in a lesson the user's own. If the lesson has a file of the same name, it gets a numbered copy. */
 export function showOtherFiles(): void {
   flushEdits();
-  const { outside, borrowedIds } = useFileScope.getState();
-  const own = outside.filter(isOwnFile);
+  const own = useFileScope.getState().outside.filter(isOwnFile);
   const clashing = own.filter(({ name }) => fileNamed(name));
 
-  useFileScope.setState({ borrowedIds: [...borrowedIds, ...own.filter((file) => !clashing.includes(file)).map(({ id }) => id)] });
+  borrowFiles(own.filter((file) => !clashing.includes(file)));
   setAllFiles(allFiles());
   for (const { name, text } of clashing) showFile(name, text);
   hideFiles([]);
@@ -216,39 +228,42 @@ export function renameFile(id: string, name: string): void {
   useFiles.setState((state) => withName(state, id, name));
 }
 
-/** Files that the user deleted in this tab, the latest last. */
-export const useClosedFiles = create<{ readonly closed: readonly ClosedFile[] }>()(() => ({ closed: [] }));
+/** The closed files, the latest first. They stay saved, but are not among `allFiles`, so no command, link or hand-in sees them. */
+export const useClosedFiles = create<{ readonly closed: readonly ClosedFiles[] }>()(() => ({ closed: [] }));
 
-/** Removes a file without offering to undo it. */
+export function setClosedFiles(closed: readonly ClosedFiles[]): void {
+  useClosedFiles.setState({ closed });
+}
+
+/** Removes a file without keeping it among the closed files. */
 export function discardFile(id: string): void {
   useFiles.setState((state) => withoutFile(state, id));
   hideFiles([...useHiddenFiles.getState().ids]);
 }
 
-/** Deletes a file. `reopenFile` restores it from the result. */
-export function closeFile(id: string): ClosedFile | undefined {
-  flushEdits();
-  const { files } = useFiles.getState();
-  const index = files.findIndex((file) => file.id === id);
-  const file = files[index];
-  if (file === undefined) return undefined;
-  discardFile(id);
-  const entry = { file, index };
-  useClosedFiles.setState(({ closed }) => ({ closed: [...closed, entry] }));
-  return entry;
-}
+export const hasSameFiles = (a: ClosedFiles, b: ClosedFiles): boolean =>
+  a.files.length === b.files.length && a.files.every((file, index) => isSameFile(b.files[index], file));
 
-export function reopenFile(entry: ClosedFile): void {
-  if (!useClosedFiles.getState().closed.includes(entry)) return;
-  useClosedFiles.setState(({ closed }) => ({ closed: closed.filter((each) => each !== entry) }));
-  useFiles.setState((state) => {
-    // Use a new id if an edit in another tab has already restored the file.
-    const id = allFiles().some((file) => file.id === entry.file.id) ? randomId() : entry.file.id;
-    const { name, text, lesson } = entry.file;
-    const scope = useFileScope.getState();
-    const isInside = lesson === scope.lesson || scope.borrowedIds.includes(id);
-    return withFile(state, isInside ? { ...entry.file, id } : newFile(name, text), entry.index);
-  });
+/** The record of the action that is running. `rm -r` closes its files one by one, and they return together. */
+let closing: ClosedFiles | undefined;
+
+/** Moves a file to the closed files, and returns its record. */
+export function closeFile(id: string): ClosedFiles | undefined {
+  flushEdits();
+  const index = useFiles.getState().files.findIndex((file) => file.id === id);
+  const file = useFiles.getState().files[index];
+  if (file === undefined) return undefined;
+
+  const { closed } = useClosedFiles.getState();
+  const joined = closed.find((each) => each === closing);
+  const files = [...(joined?.files ?? []), { ...file, index }];
+  const record = { id: randomId(), closedAt: Date.now(), lesson: useFileScope.getState().lesson, files };
+  closing = record;
+  queueMicrotask(() => (closing = undefined));
+
+  setClosedFiles([record, ...closed.filter((each) => each !== joined && !hasSameFiles(each, record))]);
+  discardFile(id);
+  return record;
 }
 
 /** Activates the file that has this name and text, adding it if there is none. It gets `id` if no file has that yet. */

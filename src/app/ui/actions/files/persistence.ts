@@ -4,7 +4,7 @@ import { setFilesProblem } from '#app/state/save-status.ts';
 import { requestPersistentStorage, webStorage } from '#app/state/storage.ts';
 import { notifyUntilRead } from '../../kit/notices.ts';
 import { FileSync } from './file-sync.ts';
-import { type EditorFile, allFiles, flushEdits, setAllFiles, useFiles } from './files.ts';
+import { type EditorFile, allFiles, flushEdits, setAllFiles, setClosedFiles, useClosedFiles, useFiles } from './files.ts';
 
 const SAVE_DELAY_MS = 250;
 
@@ -28,6 +28,8 @@ const fileSync = new FileSync(webStorage, {
     setAllFiles(state.files, state.activeId);
     isApplyingSync = false;
   },
+  getClosed: () => useClosedFiles.getState().closed,
+  setClosed: setClosedFiles,
   onProblem: (files) => setFilesProblem(files),
   onConflict: ({ name, copy }) => notifyUntilRead({ kind: 'done', text: i18next.t('files.conflict', { ns: 'work', name, copy }) }),
   onWritten: () => channel?.postMessage('written'),
@@ -74,6 +76,7 @@ export async function startPersistence(first: () => Pick<EditorFile, 'name' | 't
     const isTyping = state.files.some(({ id, text }, index) => id === before.files[index]?.id && text !== before.files[index].text);
     if (isTyping) requestPersistentStorage();
   });
+  useClosedFiles.subscribe(saveSoon);
   channel = openChannel();
   globalThis.addEventListener('pagehide', saveOnLeaving);
   document.addEventListener('visibilitychange', () => (document.visibilityState === 'hidden' ? saveOnLeaving() : saveSoon()));

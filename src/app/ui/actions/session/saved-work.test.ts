@@ -8,7 +8,7 @@ import { configOf } from '#app/state/config.ts';
 import { type OriginState, TestBrowser, TestPage } from '#testing/saved-work/browser.ts';
 import { WorldHost } from '#worker/host.ts';
 import type { FileText, SavedSession } from '#protocol/index.ts';
-import { withFile, withText } from '../files/files.ts';
+import { withFile, withText, withoutFile } from '../files/files.ts';
 
 const fixture = (name: string): unknown =>
   JSON.parse(readFileSync(new URL(`../../../../testing/saved-work/${name}.json`, import.meta.url), 'utf8'));
@@ -135,6 +135,77 @@ describe('other releases', () => {
     await deleteDB('wheelhouse-files');
     await page.fileSync.sync();
     expect(textsOf(await browser.open())).toContainEqual({ name: 'a.yaml', text: 'kept' });
+  });
+});
+
+describe('closed files', () => {
+  const notes = { id: 'notes', name: 'notes.txt', text: 'kept' };
+  const record = { id: 'record', closedAt: 1, lesson: undefined, files: [{ ...notes, index: 1 }] };
+  const namesOf = (page: TestPage): readonly string[] => textsOf(page).map(({ name }) => name);
+
+  /** Returns a page that has stored a file, and then closed it without storing that yet. */
+  async function closingPage(browser: TestBrowser): Promise<TestPage> {
+    const page = await browser.open();
+    page.editor = withFile(page.editor, notes);
+    await page.fileSync.sync();
+    page.editor = withoutFile(page.editor, notes.id);
+    page.closed = [record];
+    return page;
+  }
+
+  test.each([
+    ['the database', (page: TestPage) => page.fileSync.sync()],
+    ['the journal of a closing page', async (page: TestPage) => page.hide()],
+  ])('reach the next page through %s', async (_title, leave) => {
+    const browser = new TestBrowser();
+    await leave(await closingPage(browser));
+    // Release 1.7.0 would take the deletion from a key with this prefix.
+    expect([...browser.localStorage.keys()].filter((key) => key.startsWith('journal'))).toEqual([]);
+
+    await (await browser.open()).fileSync.sync();
+    expect([...browser.localStorage.keys()]).toEqual([]);
+    const next = await browser.open();
+    expect([namesOf(next), next.closed]).toEqual([['sample.yaml'], [record]]);
+  });
+
+  test('stay open for the next page if storage is too full to keep them', async () => {
+    const browser = new TestBrowser();
+    const page = await closingPage(browser);
+    browser.fail('full');
+    await page.fileSync.sync();
+    browser.fail(undefined);
+    expect(namesOf(await browser.open())).toContain('notes.txt');
+  });
+
+  test('are restored by the journal of a closing page', async () => {
+    const browser = new TestBrowser();
+    const page = await closingPage(browser);
+    await page.fileSync.sync();
+    page.editor = withFile(page.editor, notes);
+    page.closed = [];
+    page.hide();
+    const next = await browser.open();
+    expect([namesOf(next), next.closed]).toEqual([['sample.yaml', 'notes.txt'], []]);
+  });
+
+  test('appear in another tab, whose edit is kept too, and which can delete them', async () => {
+    const browser = new TestBrowser();
+    const first = await closingPage(browser);
+    const second = await browser.open();
+    second.editor = withText(second.editor, notes.id, 'edited');
+    for (const page of [first, second]) await page.fileSync.sync();
+    expect(second.closed).toEqual([record]);
+
+    second.closed = [];
+    for (const page of [second, first]) await page.fileSync.sync();
+    expect([textsOf(first).at(-1), first.closed]).toEqual([{ name: 'notes.txt', text: 'edited' }, []]);
+  });
+
+  test('are out of sight of release 1.7.0, which can still open the database', async () => {
+    await (await closingPage(new TestBrowser())).fileSync.sync();
+    const older = await openDB('wheelhouse-files', 2);
+    expect(await older.getAll('files')).toMatchObject([{ name: 'sample.yaml' }]);
+    older.close();
   });
 });
 

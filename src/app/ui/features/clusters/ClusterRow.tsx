@@ -7,7 +7,7 @@ import { Button, IconButton } from '../../kit/Button.tsx';
 import { Icon, type IconName } from '../../kit/Icon.tsx';
 import { NameField } from '../../kit/NameField.tsx';
 import { usePreferences } from '../../kit/preferences.ts';
-import styles from './Clusters.module.css';
+import styles from '../../kit/SavedList.module.css';
 
 interface ClusterRowProps {
   readonly info: ClusterInfo;

@@ -13,7 +13,7 @@ import { Button } from '../../kit/Button.tsx';
 import { Dialog } from '../../kit/Dialog.tsx';
 import { notify } from '../../kit/notices.ts';
 import { ClusterRow } from './ClusterRow.tsx';
-import styles from './Clusters.module.css';
+import styles from '../../kit/SavedList.module.css';
 import { OpenSnapshotButton } from './OpenSnapshotButton.tsx';
 import { listClusters } from '#app/lessons/saved-clusters.ts';
 import { loadCourseProgress } from '#app/lessons/standing.ts';

@@ -20,12 +20,11 @@ import {
   showOtherFiles,
   useFileScope,
   renameFile,
-  reopenFile,
   shownFiles,
-  useClosedFiles,
   useFiles,
   useHiddenFiles,
 } from '../../actions/files/files.ts';
+import { ClosedFileItems, ClosedFilesDialog } from './files/ClosedFileItems.tsx';
 import { closeWithUndo } from './files/close.ts';
 import type { FileListState } from './files/useFileList.ts';
 import { ToolSwitches } from './ToolSwitches.tsx';
@@ -65,7 +64,7 @@ function Tab({
     observer.observe(part.parentElement);
     return () => observer.disconnect();
   }, [active]);
-  const close = (): void => closeWithUndo(file.name, [file]);
+  const close = (): void => closeWithUndo([file]);
   const onKeyDown = (event: React.KeyboardEvent): void => {
     if (event.key === 'F2') onRename(file.id);
     if (event.key === 'Delete') close();
@@ -106,18 +105,22 @@ function Tab({
 }
 
 function closeProject(project: string): void {
-  const files = shownFiles(useFiles.getState()).filter(({ name }) => isBelow(project, name));
-  closeWithUndo(`${project}/`, files);
+  closeWithUndo(shownFiles(useFiles.getState()).filter(({ name }) => isBelow(project, name)));
 }
 
-function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; readonly onRename: (id: string) => void }): React.JSX.Element {
+interface FileMenuProps {
+  readonly onSamples: () => void;
+  readonly onClosedFiles: () => void;
+  readonly onRename: (id: string) => void;
+}
+
+function FileMenu({ onSamples, onClosedFiles, onRename }: FileMenuProps): React.JSX.Element {
   const { t } = useTranslation(['editor', 'work', 'shell']);
   const hasOwnOutside = useFileScope(({ outside }) => outside.some(isOwnFile));
   const hasHidden = useHiddenFiles((state) => state.ids.size > 0);
   const activeId = useFiles((state) => activeFile(state)?.id);
   const project = useFiles((state) => projectOf(activeFile(state)?.name ?? ''));
   const canFold = !useTabbed() && !isEmbedded;
-  const closed = useClosedFiles((state) => state.closed.at(-1));
   return (
     <Menu trigger={<Button square icon="add" aria-label={t('editor:add')} data-testid="add-file" />}>
       <MenuItem icon="file" testId="new-file" onSelect={() => addFile(NEW_FILE, '')}>
@@ -135,11 +138,7 @@ function FileMenu({ onSamples, onRename }: { readonly onSamples: () => void; rea
       <MenuItem icon="demo" testId="sheet-open" onSelect={() => pickFiles('sheet')}>
         {t('work:files.openSheet')}
       </MenuItem>
-      {closed !== undefined && (
-        <MenuItem icon="undo" testId="restore-file" onSelect={() => reopenFile(closed)}>
-          {t('work:files.reopen', { name: closed.file.name })}
-        </MenuItem>
-      )}
+      <ClosedFileItems onShowAll={onClosedFiles} />
       {(hasHidden || hasOwnOutside) && (
         <MenuItem icon="folder" testId="show-other-files" onSelect={showOtherFiles}>
           {t('editor:otherFiles')}
@@ -193,6 +192,7 @@ export function FileTabs({ terminal, isCovered, list, onSamples }: FileTabsProps
   const files = all.filter(({ id }) => !hiddenIds.has(id));
   const tabs = list ? files.filter(({ id }) => id === activeId) : files;
   const [renaming, setRenaming] = useState<string>();
+  const [showsClosed, setShowsClosed] = useState(false);
   return (
     <div className={styles['strip']}>
       {list && (
@@ -218,7 +218,8 @@ export function FileTabs({ terminal, isCovered, list, onSamples }: FileTabsProps
           />
         ))}
       </ul>
-      <FileMenu onSamples={onSamples} onRename={setRenaming} />
+      <FileMenu onSamples={onSamples} onClosedFiles={() => setShowsClosed(true)} onRename={setRenaming} />
+      {showsClosed && <ClosedFilesDialog onClose={() => setShowsClosed(false)} />}
       <ToolSwitches place={terminal} />
     </div>
   );

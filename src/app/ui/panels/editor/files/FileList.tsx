@@ -107,7 +107,7 @@ export function FileList(): React.JSX.Element {
     else if (next !== undefined) focusRow(next);
     else if (key === 'Delete' && row.type !== 'others') {
       focusRow(index - 1);
-      closeWithUndo(row.path, filesOf(row));
+      closeWithUndo(filesOf(row));
     } else return;
     event.preventDefault();
   };

@@ -2,11 +2,24 @@
 import type { FileText } from '#protocol/index.ts';
 import { projectOf, pathInProject } from '#app/project/paths.ts';
 import { randomId } from '#app/state/storage.ts';
-import { type EditorFile, allFiles, flushEdits, hideFiles, replaceOpenFiles, setAllFiles, useFiles } from '#app/ui/actions/files/files.ts';
+import { deleteClosedFiles } from '#app/ui/actions/files/closed-files.ts';
+import {
+  type ClosedFiles,
+  type EditorFile,
+  allFiles,
+  flushEdits,
+  hideFiles,
+  replaceOpenFiles,
+  setAllFiles,
+  useClosedFiles,
+  useFiles,
+} from '#app/ui/actions/files/files.ts';
 
 const ID_PREFIX = 'marked-';
 
 export const isMarkedFile = ({ id }: EditorFile): boolean => id.startsWith(ID_PREFIX);
+
+const closedMarkedFiles = (): readonly ClosedFiles[] => useClosedFiles.getState().closed.filter(({ files }) => files.every(isMarkedFile));
 
 const teachersFiles = (): readonly EditorFile[] => useFiles.getState().files.filter((file) => !isMarkedFile(file));
 
@@ -34,11 +47,12 @@ export function showMarkedFiles(files: readonly FileText[]): void {
 export function discardMarkedFiles(): void {
   flushEdits();
   setAllFiles(allFiles().filter((file) => !isMarkedFile(file)));
+  deleteClosedFiles(closedMarkedFiles());
 }
 
 /** Gives the teacher their own files back. */
 export function removeMarkedFiles(): void {
-  if (!allFiles().some(isMarkedFile)) return;
+  if (!allFiles().some(isMarkedFile) && closedMarkedFiles().length === 0) return;
   discardMarkedFiles();
   hideFiles([]);
 }
