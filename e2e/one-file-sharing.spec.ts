@@ -6,11 +6,10 @@ import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
-import { NEWEST_RELEASE_KEY } from '#lib/one-file/loader/saved-work.ts';
 import { reassignedExportsInWorkers } from './built-modules.ts';
 import { expectStop } from './explainer-stops.ts';
 import { type OneFile, writeOneFile } from './one-file.ts';
-import { expect, expectAccessible, expectStored, openPage, test } from './support.ts';
+import { chooseItem, expect, expectAccessible, expectStored, openPage, test } from './support.ts';
 import { pods } from './world.ts';
 
 let file: OneFile;
@@ -123,25 +122,24 @@ test('a file that was cut short says so', async ({ page }) => {
   }
 });
 
-test('an older file leaves the work of a newer one alone', async ({ page }) => {
+test('an older file and a newer one both go on saving', async ({ page }) => {
   const newer = join(file.folder, 'newer.html');
   writeFileSync(newer, readFileSync(file.path, 'utf8').replace(/\{"release":"[\d.]+"/, '{"release":"99.0.0"'));
-  const newestRelease = () => page.evaluate((key) => localStorage.getItem(key), NEWEST_RELEASE_KEY);
+  const urls = [pathToFileURL(newer).href, file.url];
+  page.on('dialog', (dialog) => void dialog.accept());
 
   await page.goto(file.url);
   await applyDefaultFile(page);
   await expectStored(page, 'kind: Deployment');
-  await page.goto(pathToFileURL(newer).href);
-  await expect(pods(page, 'Running')).toHaveCount(3);
-  expect(await newestRelease()).toBe('99.0.0');
 
-  await page.goto(file.url);
-  await page.getByTestId('one-file-older').getByRole('button').click();
-  await expect(page.getByTestId('main-action')).toBeVisible();
-  await expect(pods(page, 'Running')).toHaveCount(0);
-  await expect(page.getByTestId('save-failed')).toBeVisible();
+  for (const [index, url] of [...urls, ...urls].entries()) {
+    await page.goto(url);
+    await expect(pods(page, 'Running')).toHaveCount(3);
+    await expect(page.getByTestId('file-tab')).toHaveCount(index + 1);
+    await chooseItem(page, 'new-file', 'add-file');
+    await expectStored(page, index === 0 ? 'untitled.yaml' : `untitled-${index + 1}.yaml`);
+  }
 
-  await page.goto(pathToFileURL(newer).href);
-  await expect(pods(page, 'Running')).toHaveCount(3);
-  expect(await newestRelease()).toBe('99.0.0');
+  // A file of release 1.7.0 saves nothing once this key names a later release.
+  expect(await page.evaluate(() => localStorage.getItem('wheelhouse-one-file.newest-release'))).toBeNull();
 });

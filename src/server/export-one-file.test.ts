@@ -2,7 +2,6 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { isNewer } from '#lib/one-file/loader/saved-work.ts';
 import { packSite } from '#lib/one-file/pack.ts';
 import { exportOneFile } from './export-one-file.ts';
 
@@ -40,8 +39,4 @@ test('an included address stays text', async () => {
 
   expect(JSON.parse(start)).toMatchObject({ address });
   expect(html).not.toContain('<!--');
-});
-
-test('releases are compared by their numbers', () => {
-  expect([isNewer('1.10.0', '1.9.2'), isNewer('1.9.2', '1.10.0'), isNewer('1.7.0', '1.7.0')]).toEqual([true, false, false]);
 });

@@ -14,6 +14,7 @@ import {
   v1OwnKey,
   validSession,
 } from './schema.ts';
+import { allRecords, deleteRecord, getRecord, putRecord, renameRecord } from './records.ts';
 import { anchorProgress } from './solved-moments.ts';
 import { type Journal, type Playhead, sessionAt, takeJournal, writeJournal } from './journal.ts';
 
@@ -106,7 +107,7 @@ export class ClusterLibrary {
     const unsaved = this.unsaved().find(({ info }) => info.id === id);
     if (unsaved) return unsaved;
     return this.read(undefined, async (transaction) => {
-      const info = (await transaction.objectStore('clusters').get(id)) ?? (await listAll(transaction)).find((each) => each.id === id);
+      const info = (await getRecord(transaction, id)) ?? (await listAll(transaction)).find((each) => each.id === id);
       const session = info && validSession(await transaction.objectStore('sessions').get(id));
       return info && session && { info: withAnchors(info, session), session, config: session.config };
     });
@@ -199,10 +200,7 @@ export class ClusterLibrary {
   async rename(id: string, name: string): Promise<void> {
     await this.writing;
     for (const cluster of this.inMemory(id)) cluster.info = { ...cluster.info, name };
-    await this.database.transact(async (transaction) => {
-      const info = await transaction.objectStore('clusters').get(id);
-      if (info) await transaction.objectStore('clusters').put({ ...info, name });
-    });
+    await this.database.transact((transaction) => renameRecord(transaction, id, name));
   }
 
   async remove(id: string): Promise<void> {
@@ -210,7 +208,7 @@ export class ClusterLibrary {
     const neverStored = this.inMemory(id).some(({ info }) => info.revision === '');
     if (!neverStored)
       await this.database.transact(async (transaction) => {
-        await transaction.objectStore('clusters').delete(id);
+        await deleteRecord(transaction, id);
         await transaction.objectStore('sessions').delete(id);
       });
     for (const cluster of this.inMemory(id)) this.pending.delete(cluster);
@@ -311,7 +309,7 @@ function withAnchors<T extends NewCluster>(about: T, { inputs }: SavedSession): 
 const isStorable = ({ info, session }: Cluster): boolean => session !== undefined && info.lesson?.task !== PREPARING;
 
 async function listAll(transaction: Transaction<ClusterSchema>): Promise<readonly ClusterInfo[]> {
-  const known = await transaction.objectStore('clusters').getAll();
+  const known = await allRecords(transaction);
   return [...known, ...(await describeV1Sessions(transaction, known))];
 }
 
@@ -326,8 +324,7 @@ async function store(
   isShared: boolean,
   revision: string,
 ): Promise<ClusterInfo | undefined> {
-  const clusters = transaction.objectStore('clusters');
-  const existing = await clusters.get(info.id);
+  const existing = await getRecord(transaction, info.id);
   const isOurs = existing?.revision === info.revision && !isShared;
   let record: ClusterInfo;
   if (change === 'playhead') {
@@ -335,7 +332,7 @@ async function store(
     // The session may have new positions, so the anchors that were added to the lesson's records are stored with it.
     record = { ...existing, summary: info.summary, ...(info.lesson && { lesson: info.lesson }) };
   } else {
-    const next = nextCounters(await clusters.getAll());
+    const next = nextCounters(await allRecords(transaction));
     const base: ClusterInfo =
       existing && !isOurs
         ? { ...info, id: randomId(), origin: 'copy', number: next.number, changeOrder: 0 }
@@ -344,6 +341,6 @@ async function store(
     record = { ...base, summary: info.summary, ...(info.lesson && { lesson: info.lesson }), savedAt: Date.now(), changeOrder, revision };
   }
   await transaction.objectStore('sessions').put(session, record.id);
-  await clusters.put(record);
+  await putRecord(transaction, record, session);
   return record;
 }

@@ -5,13 +5,15 @@ import type { Transaction } from '../database.ts';
 import { checkSession } from '../saved-session.ts';
 import { randomId } from '../storage.ts';
 import { type ClusterInfo, summaryOf } from './cluster.ts';
+import { allRecords } from './records.ts';
 
 export interface ClusterSchema extends DBSchema {
-  /** Keyed by cluster id. Version 1 had only this store, keyed by tab. */
+  /** Keyed by cluster id. Version 1 had only this store, keyed by tab. See records.ts for its other keys. */
   sessions: { key: string; value: unknown };
   clusters: { key: string; value: ClusterInfo };
 }
 
+/** Keep this version. Older one files share the database, and a higher one would stop them from saving. */
 export const CLUSTER_DATABASE = { name: 'wheelhouse', version: 2 } as const;
 
 export function upgrade(db: IDBPDatabase<ClusterSchema>, oldVersion: number): void {
@@ -72,7 +74,7 @@ export async function describeV1Sessions(
 /** Adds the version 1 sessions to `clusters`. They keep their keys, so a tab that reloads into this release finds its session. */
 export async function migrateV1Sessions(transaction: Transaction<ClusterSchema>): Promise<void> {
   const [clusters, sessions] = [transaction.objectStore('clusters'), transaction.objectStore('sessions')];
-  for (const info of await describeV1Sessions(transaction, await clusters.getAll())) {
+  for (const info of await describeV1Sessions(transaction, await allRecords(transaction))) {
     const id = info.id === V1_LATEST ? randomId() : info.id;
     if (id !== info.id) await sessions.put(await sessions.get(info.id), id);
     await clusters.put({ ...info, id });

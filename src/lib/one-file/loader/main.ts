@@ -1,8 +1,7 @@
 // The loader of Wheelhouse as one file. It stands where the web server stood, and hands out the same files. It also starts each worker.
 import { END_ID, PATH_ATTRIBUTE, START_ID, type Start } from '../format.ts';
 import { answerElements } from './elements.ts';
-import { CUT_SHORT, confirmMessage, olderThan, showMessage } from './messages.ts';
-import { claimStorage } from './saved-work.ts';
+import { CUT_SHORT, showMessage } from './messages.ts';
 import { runModule, startWorker } from './scope.ts';
 import { type PackedFiles, PackedSite } from './site.ts';
 
@@ -44,16 +43,13 @@ function takeFiles(): PackedFiles {
 
 async function startPage(loader: string): Promise<void> {
   const start = JSON.parse(document.getElementById(START_ID)?.textContent ?? '') as Start;
-  const { release, entry } = start;
-  const newer = claimStorage(release);
-  if (newer) await confirmMessage(olderThan(newer, release));
   openIncluded(start);
 
   // The file is its own offline copy, and a service worker beside it would belong to another site.
   Reflect.deleteProperty(Navigator.prototype, 'serviceWorker');
   const site = new PackedSite(takeFiles(), new URL('./', location.href).href);
   answerElements(site);
-  await runModule(site, entry, loader);
+  await runModule(site, start.entry, loader);
 }
 
 function reportDamage(error: unknown): void {

@@ -6,6 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import '#worker/all-modules.ts';
 import { configOf } from '#app/state/config.ts';
 import { type OriginState, TestBrowser, TestPage } from '#testing/saved-work/browser.ts';
+import { VERSION_NUMBER } from '#lib/base/compat/versions.ts';
 import { WorldHost } from '#worker/host.ts';
 import type { FileText, SavedSession } from '#protocol/index.ts';
 import { withFile, withText, withoutFile } from '../files/files.ts';
@@ -125,6 +126,32 @@ describe('other releases', () => {
     await Promise.all([page.library.flush(), page.fileSync.sync()]);
     expect(page.problems).toEqual({ clusters: 'outdated', files: 'outdated' });
     expect(page.library.unsaved()).toEqual([cluster]);
+  });
+
+  test('keeps a cluster of a newer simulator out of sight of older releases, which go on with their own', async () => {
+    const { library } = await new TestBrowser().open();
+    const own = library.add(sessionOf('a'), { origin: 'new' });
+    const newer = library.add({ ...sessionOf('b'), config: { ...V1_CONFIG, options: { [VERSION_NUMBER]: '999' } } }, { origin: 'new' });
+    for (const cluster of [own, newer]) await library.update(cluster, 'work');
+
+    expect((await library.list()).map(({ id }) => id)).toEqual([own.info.id]);
+    expect((await library.findResumed())?.session).toEqual(sessionOf('a'));
+    const asRelease170 = await openDB('wheelhouse', 2);
+    expect(await asRelease170.getAllKeys('clusters')).toEqual([own.info.id]);
+    expect(await asRelease170.get('sessions', newer.info.id)).toEqual(newer.session);
+    asRelease170.close();
+  });
+
+  test('lists, renames and deletes a cluster of the present simulator', async () => {
+    const { library } = await new TestBrowser().open();
+    const cluster = library.add({ ...sessionOf('a'), version: 2, config: configOf(1) }, { origin: 'new' });
+    await library.update(cluster, 'work');
+    await library.rename(cluster.info.id, 'mine');
+    expect(await library.list()).toMatchObject([{ name: 'mine' }]);
+    expect((await library.findResumed())?.session).toEqual(cluster.session);
+
+    await library.remove(cluster.info.id);
+    expect(await library.list()).toEqual([]);
   });
 
   test('stores the open files again after the database was deleted', async () => {
