@@ -122,6 +122,58 @@ test('a file that was cut short says so', async ({ page }) => {
   }
 });
 
+/** Begins to leave the page, and stays if the browser would ask. Returns whether it would. */
+const asksBeforeLeaving = (page: Page) => page.evaluate(() => !dispatchEvent(new Event('beforeunload', { cancelable: true })));
+
+test('leaving with work that is in no file offers to save it, and the saved file brings it to an empty browser', async ({
+  page,
+  browser,
+}) => {
+  await page.goto(file.url);
+  await applyDefaultFile(page);
+  await chooseItem(page, 'new-file', 'add-file');
+  await page.getByTestId('monaco-editor').locator('.view-lines').click();
+  await page.keyboard.insertText('# closed');
+  await page.getByRole('button', { name: 'Close untitled.yaml' }).click();
+
+  const [question] = await Promise.all([page.waitForEvent('dialog'), page.close({ runBeforeUnload: true })]);
+  await question.dismiss();
+  await expectAccessible(page, '[data-testid=save-offer]');
+  const path = await savedBy(page, 'save-offer-save');
+  expect(await asksBeforeLeaving(page)).toBe(false);
+
+  await test.step('an edit is unsaved until its file is downloaded', async () => {
+    await page.getByTestId('monaco-editor').locator('.view-lines').click();
+    await page.keyboard.insertText('# edited');
+    expect(await asksBeforeLeaving(page)).toBe(true);
+    await page.getByTestId('save-offer').getByRole('button', { name: 'Not now' }).click();
+    await page.getByTestId('add-file').click();
+    await savedBy(page, 'download-file');
+    expect(await asksBeforeLeaving(page)).toBe(false);
+  });
+
+  await using empty = await browser.newContext();
+  const other = await empty.newPage();
+  await other.goto(file.url);
+  const [chooser] = await Promise.all([other.waitForEvent('filechooser'), chooseItem(other, 'open-files', 'add-file')]);
+  await chooser.setFiles(path);
+  await expect(pods(other, 'Running')).toHaveCount(3);
+  await chooseItem(other, 'restore-file', 'add-file');
+  await expect(other.getByTestId('file-tab')).toHaveText(['web.yaml', 'untitled.yaml']);
+  await expect(other.getByTestId('monaco-editor')).toContainText('# closed');
+  expect(await asksBeforeLeaving(other)).toBe(false);
+});
+
+test('leaving asks nothing of someone who has only looked', async ({ page }) => {
+  const shown = { '': 'monaco-editor', '?lesson=first-deployment': 'lesson', '?demo=flow': 'demo-name' };
+  for (const [query, testId] of Object.entries(shown)) {
+    await page.goto(file.url + query);
+    await expect(page.getByTestId(testId)).toBeVisible();
+    await expectStored(page, 'web.yaml');
+    expect(await asksBeforeLeaving(page), query).toBe(false);
+  }
+});
+
 test('an older file and a newer one both go on saving', async ({ page }) => {
   const newer = join(file.folder, 'newer.html');
   writeFileSync(newer, readFileSync(file.path, 'utf8').replace(/\{"release":"[\d.]+"/, '{"release":"99.0.0"'));

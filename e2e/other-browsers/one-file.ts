@@ -74,8 +74,8 @@ async function present(browser: ProfileDriver): Promise<void> {
   await expectNoRequests(browser);
 }
 
-/** Each browser has its own way to keep a download, so the page's blob is read in its place. */
-async function saveOneFile(browser: ProfileDriver, path: string): Promise<void> {
+/** Each browser has its own way to keep a download, so the page's blob is kept in its place, as `savedFile`. */
+async function catchDownload(browser: ProfileDriver): Promise<void> {
   await browser.evaluate((name) => {
     const createUrl = URL.createObjectURL.bind(URL);
     HTMLAnchorElement.prototype.click = () => undefined;
@@ -84,6 +84,29 @@ async function saveOneFile(browser: ProfileDriver, path: string): Promise<void> 
       return createUrl(blob);
     };
   }, 'savedFile');
+}
+
+const asksBeforeLeaving = (browser: ProfileDriver): Promise<boolean> =>
+  browser.evaluate((type) => !dispatchEvent(new Event(type, { cancelable: true })), 'beforeunload');
+
+/** Begins to leave, stays, and returns the file that the page then offers. */
+async function saveWork(browser: ProfileDriver): Promise<string> {
+  await catchDownload(browser);
+  await waitUntil('the question before leaving', () => asksBeforeLeaving(browser));
+  await click(browser, 'save-offer-save');
+  await expectText(browser, 'notice', 'among your downloads');
+  assert.equal(await asksBeforeLeaving(browser), false);
+  return browser.evaluate((name) => (Reflect.get(window, name) as Blob).text(), 'savedFile');
+}
+
+function dropFile(text: string): void {
+  const dataTransfer = new DataTransfer();
+  dataTransfer.items.add(new File([text], 'work (1).json'));
+  document.body.dispatchEvent(Object.assign(new Event('drop', { bubbles: true, cancelable: true }), { dataTransfer }));
+}
+
+async function saveOneFile(browser: ProfileDriver, path: string): Promise<void> {
+  await catchDownload(browser);
 
   // A lecture is presented, and the presenter's bar has Share in its menu.
   await click(browser, 'more');
@@ -129,13 +152,18 @@ async function check(name: BrowserName): Promise<void> {
     await saveOneFile(browser, saved);
   });
 
-  await inBrowser('teacher', 'the work is there after the browser was closed', async (browser) => {
+  await inBrowser('teacher', 'the work is there after the browser was closed, and its file brings it to a moved copy', async (browser) => {
     await browser.open(`${file.url}?lesson=first-deployment&lang=en`);
     await expectText(browser, 'lesson', 'Task 2 of 4');
     await expectCount(browser, RUNNING, 3);
+    const work = await saveWork(browser);
 
     await browser.open(`${pathToFileURL(moved).href}?lesson=first-deployment&lang=en`);
     await expectText(browser, 'lesson', `Task ${SHARES_WORK[name] ? 2 : 1} of 4`);
+    await browser.evaluate(dropFile, work);
+    await expectText(browser, 'notice', 'Added the work');
+    await expectText(browser, 'lesson', 'Task 2 of 4');
+    await expectCount(browser, RUNNING, 3);
   });
 
   await inBrowser('student', 'a file that the page has saved opens on its lecture in a new profile', async (browser) => {

@@ -18,6 +18,7 @@ async function withPuppeteer(options: LaunchOptions): Promise<ProfileDriver> {
   const browser = await launch({ ...options, defaultViewport: WINDOW_SIZE, timeout: TIMEOUT_MS });
   const page = await browser.newPage();
   page.setDefaultTimeout(TIMEOUT_MS);
+  page.on('dialog', (leaving) => void leaving.accept());
 
   return {
     version: await browser.version(),

@@ -10,6 +10,11 @@ const data = new WebKit2.WebsiteDataManager({ base_data_directory: profile, base
 data.set_network_proxy_settings(WebKit2.NetworkProxyMode.CUSTOM, new WebKit2.NetworkProxySettings(proxy, null));
 
 const view = WebKit2.WebView.new_with_context(WebKit2.WebContext.new_with_website_data_manager(data));
+// The page asks before it is left with work that is in no file.
+view.connect('script-dialog', (_view, dialog) => {
+  dialog.confirm_set_confirmed(true);
+  return true;
+});
 const frame = new Gtk.Window({ default_width: 1440, default_height: 900 });
 frame.add(view);
 frame.show_all();

@@ -25,6 +25,13 @@ export const PROGRESS_LISTS = Object.keys(KEYS) as readonly ProgressList[];
 
 export const storedIds = (list: ProgressList): ReadonlySet<string> => new Set(readStored(KEYS[list])?.split(' '));
 
+/** The lists that take work to get into. Opening or reading something is not among them. */
+const ACHIEVEMENTS: readonly ProgressList[] = ['finished', 'checked', 'reasoned', 'solved'];
+
+/** Returns a stamp for each thing that the learner has passed, as on-disk.ts compares them. */
+export const achievementStamps = (lists: (list: ProgressList) => Iterable<string> = storedIds): readonly string[] =>
+  ACHIEVEMENTS.flatMap((list) => [...lists(list)].map((id) => `${list}:${id}`));
+
 /** Adds ids to a list. Returns whether the list now has them all, which it does not if the browser refuses to store it. */
 export function addIds(list: ProgressList, ids: readonly string[]): boolean {
   const before = storedIds(list);

@@ -40,7 +40,6 @@ export default {
   export: 'Export progress',
   import: 'Import progress',
   mayBeDeleted: 'This browser may delete your progress. Safari can do so after seven days without a visit. Export it to keep a copy.',
-  keptForThisFile: 'Your progress is in this browser, not in the file. Moving or renaming the file may lose it, so export it first.',
   understood: 'Got it',
   transfer: {
     imported: 'Progress imported. Newly finished: {{finished}}. Ready to continue: {{started}}.',

@@ -3,8 +3,6 @@ export default {
   clusters: {
     title: 'My clusters',
     explain: 'Saved in this browser. Links, lessons and Reset each open a new cluster, so none is ever replaced.',
-    explainOnDisk:
-      'Saved in this browser, not in the file. Moving or renaming the file may lose them, so download those that you need first.',
     none: 'Nothing is saved yet. Your cluster appears here once you change it.',
     lessons: 'Lessons',
     numbered: 'Cluster {{number}}',
@@ -50,6 +48,15 @@ export default {
     outdated: 'A newer version of Wheelhouse is open in another tab. Download any changes made since, then reload.',
     blocked: 'An older version of Wheelhouse is open in another tab. Close or reload that tab to continue.',
     download: 'Download my work',
+  },
+  leaving: {
+    title: 'Save your work before you leave?',
+    explain:
+      'Some of it is only in this browser. Save your clusters, files and progress as one small file, and drop that on any Wheelhouse to go on.',
+    save: 'Save my work',
+    later: 'Not now',
+    saved: 'Your work is among your downloads. Drop that file on Wheelhouse to open it again.',
+    opened: 'Added the work in {{name}}.',
   },
   files: {
     open: 'Open files or a ZIP…',

@@ -39,7 +39,6 @@ export default {
   export: '导出进度',
   import: '导入进度',
   mayBeDeleted: '这个浏览器可能会清除你的进度，比如七天未访问本站，Safari 就可能清除。请导出进度，留一份备份。',
-  keptForThisFile: '进度保存在浏览器里，不在这个文件里。移动或重命名文件后，进度可能会丢失，请先导出。',
   understood: '知道了',
   transfer: {
     imported: '进度已导入：新完成 {{finished}} 项，另有 {{started}} 项可继续。',

@@ -3,7 +3,6 @@ export default {
   clusters: {
     title: '我的集群',
     explain: '集群都保存在这个浏览器里。打开链接、开始课程或重置时都会新建集群，不会覆盖已有集群。',
-    explainOnDisk: '集群保存在浏览器里，不在这个文件里。移动或重命名文件后，集群可能会丢失，请先下载要保留的集群。',
     none: '还没有保存的集群。改动当前集群后，它就会出现在这里。',
     lessons: '课程',
     numbered: '集群 {{number}}',
@@ -47,6 +46,14 @@ export default {
     outdated: '另一个标签页打开了新版 Wheelhouse。请先下载此后的改动，再重新加载。',
     blocked: '另一个标签页还开着旧版 Wheelhouse。关闭或重新加载那个标签页后即可继续。',
     download: '下载当前内容',
+  },
+  leaving: {
+    title: '离开之前，要保存你的内容吗？',
+    explain: '有些内容还只在这个浏览器里。把集群、文件和进度存成一个小文件，以后拖进任何一个 Wheelhouse 就能接着做。',
+    save: '保存我的内容',
+    later: '暂不保存',
+    saved: '已保存到下载文件夹。把这个文件拖进 Wheelhouse 就能重新打开。',
+    opened: '已导入 {{name}} 里的内容。',
   },
   files: {
     open: '打开文件或 ZIP…',

@@ -9,8 +9,11 @@ import { type Card, checkCards } from '../review/cards.ts';
 import { type StoredSite, checkStoredSite } from '../site/store.ts';
 import { PROGRESS_LISTS, type ProgressList } from '../stored-progress.ts';
 import { type SavedFile, checkFiles, savedFileOf } from '#app/state/files/saved-files.ts';
+import { type ExportedCluster, checkClusters } from '#app/state/files/session-file.ts';
 
-const FORMAT = 'wheelhouse-progress';
+export const PROGRESS_FORMAT = 'wheelhouse-progress';
+/** The name of a progress file that has all of the user's work. */
+export const WORK_FILE_NAME = 'wheelhouse-work';
 const VERSION = 4;
 const IDS_MAX = 10_000;
 const STARTED_MAX = 500;
@@ -32,10 +35,13 @@ export interface ProgressFile extends IdLists {
   readonly files?: readonly SavedFile[];
   /** Missing in a file of release 1.6.0 or earlier. */
   readonly site?: StoredSite;
+  /** Only in a file of all work: the clusters that `started` lacks, the latest last, and the closed files, which the editor checks. */
+  readonly clusters?: readonly ExportedCluster[];
+  readonly closed?: unknown;
 }
 
 export function formatProgress({ started, review, files, site, ...lists }: ProgressFile): string {
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, ...lists, started, review, files: files?.map(savedFileOf), site })}\n`;
+  return `${JSON.stringify({ format: PROGRESS_FORMAT, version: VERSION, ...lists, started, review, files: files?.map(savedFileOf), site })}\n`;
 }
 
 const isId = (value: unknown): value is string => typeof value === 'string' && /^[\w.-]{1,100}$/.test(value);
@@ -57,9 +63,9 @@ export function parseProgress(text: string): ProgressFile | 'notProgress' | 'dam
   try {
     value = JSON.parse(text);
   } catch {
-    return text.includes(FORMAT) ? 'damaged' : 'notProgress';
+    return text.includes(PROGRESS_FORMAT) ? 'damaged' : 'notProgress';
   }
-  if (!isObject(value) || value['format'] !== FORMAT) return 'notProgress';
+  if (!isObject(value) || value['format'] !== PROGRESS_FORMAT) return 'notProgress';
   const { version, started: listed } = value;
   if (typeof version === 'number' && version > VERSION) return 'newer';
   const lists = checkIdLists(value);
@@ -75,6 +81,9 @@ export function parseProgress(text: string): ProgressFile | 'notProgress' | 'dam
   const files = checkFiles(value['files']);
   if (!files && value['files'] !== undefined) return 'damaged';
 
+  const clusters = Array.isArray(value['clusters']) ? checkClusters(value['clusters']) : undefined;
+  if (typeof clusters === 'string') return clusters;
+
   const site = value['site'] === undefined ? undefined : checkStoredSite(value['site']);
   return {
     ...lists,
@@ -83,5 +92,6 @@ export function parseProgress(text: string): ProgressFile | 'notProgress' | 'dam
     review: checkCards(value['review']),
     ...(files && { files }),
     ...(site && { site }),
+    ...(clusters && { clusters, closed: value['closed'] }),
   };
 }

@@ -63,6 +63,8 @@ export class ClusterLibrary {
   private writing: Promise<void> = Promise.resolve();
   private writtenRevision: string | undefined;
   private migration: Promise<void> | undefined;
+  /** What `list` returned last, for a caller that cannot wait. */
+  lastListed: readonly ClusterInfo[] = [];
 
   constructor(storage: WebStorage, events: LibraryEvents) {
     this.storage = storage;
@@ -121,7 +123,8 @@ export class ClusterLibrary {
     const unsaved = this.unsaved().map((cluster, index) =>
       this.pending.get(cluster)?.change === 'work' ? { ...cluster.info, changeOrder: changeOrder + index } : cluster.info,
     );
-    return [...stored.filter(({ id }) => !unsaved.some((info) => info.id === id)), ...unsaved];
+    this.lastListed = [...stored.filter(({ id }) => !unsaved.some((info) => info.id === id)), ...unsaved];
+    return this.lastListed;
   }
 
   /** Returns the clusters whose changes would be lost if the tab closed now. */

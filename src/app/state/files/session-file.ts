@@ -46,12 +46,17 @@ export function parseSessionFile(text: string): SessionFile | 'damaged' | 'newer
   const files = checkFiles(value['files']);
   if (typeof version === 'number' && version > VERSION) return 'newer';
   if (version !== VERSION || !Array.isArray(listed) || !files) return 'damaged';
+  const clusters = checkClusters(listed);
+  return typeof clusters === 'string' ? clusters : { clusters, files };
+}
+
+export function checkClusters(listed: readonly unknown[]): readonly ExportedCluster[] | 'damaged' | 'newer' {
   const clusters: ExportedCluster[] = [];
-  for (const entry of listed as readonly unknown[]) {
+  for (const entry of listed) {
     if (!isObject(entry)) return 'damaged';
     const [session, lesson, name] = [checkSession(entry['session']), checkProgress(entry['lesson']), entry['name']];
     if (typeof session === 'string') return session === 'version' ? 'newer' : 'damaged';
     clusters.push({ session, ...(lesson && { lesson }), ...(typeof name === 'string' && name !== '' && { name }) });
   }
-  return { clusters, files };
+  return clusters;
 }

@@ -33,6 +33,7 @@ import {
   switchFiles,
   isOwnFile,
   useFileScope,
+  writeFile,
   useFiles,
 } from './files/files.ts';
 import { claimEarlierFiles, dropUneditedFiles, isLessonText, storeSavedFiles } from './files/lesson-files.ts';
@@ -69,7 +70,7 @@ function openLessonFile(lesson: Lesson, { name, text }: FileText, keepEdits: boo
   }
   if (earlier) {
     discardFile(id);
-    addFile(earlier.name, earlier.text);
+    writeFile(earlier.name, earlier.text);
   }
   freeUpName(name, id);
   addFile(name, text, id);

@@ -1,6 +1,7 @@
 // Puts picked or dropped files into the editor, and opens session files as new clusters.
 import i18next from 'i18next';
 import { ASSIGNMENT_FORMAT, ATTEMPT_MAX_MB, isAttempt, readFormat } from '#app/lessons/homework/attempt.ts';
+import { PROGRESS_FORMAT, WORK_FILE_NAME } from '#app/lessons/homework/progress-file.ts';
 import type { LessonProgress } from '#app/state/clusters/cluster.ts';
 import { importCluster, library } from '#app/state/clusters/open.ts';
 import { hasPictureName, isSheetFile } from '#app/project/markdown.ts';
@@ -127,6 +128,9 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const format = only && (await readFormat(only.blob));
   if (only && (format === LINK_FILE_FORMAT || only.path.endsWith(LINK_FILE_EXTENSION)))
     return (await import('../actions/files/hand-out.ts')).openLinkFile(only.blob, only.path);
+  // A large file's format is not read.
+  if (only && (format === PROGRESS_FORMAT || (only.path.startsWith(WORK_FILE_NAME) && only.path.endsWith('.json'))))
+    return (await import('../features/course/leaving/work-file.ts')).openWorkFile(only.blob, only.path);
   if (only && format === ASSIGNMENT_FORMAT) {
     await (await import('../features/course/homework/assignments.ts')).openAssignment(only.blob);
     return;

@@ -22,7 +22,7 @@ import { ReloadBanner } from './ReloadBanner.tsx';
 import { loadGlossary } from '../kit/Glossed.tsx';
 import { notify, reasonOf } from '../kit/notices.ts';
 import { startPreferences, usePreferences } from '../kit/preferences.ts';
-import { setFileOpener } from '../actions/files/actions.ts';
+import { setFileOpener, setWorkSaver } from '../actions/files/actions.ts';
 import { lazyModule } from '../kit/lazy.tsx';
 
 const opening = lazyModule(() => import('./open-files.ts'));
@@ -30,6 +30,7 @@ const opening = lazyModule(() => import('./open-files.ts'));
 /** Starts what an explainer does without: the editor's files, and the controls that follow the user's cluster. */
 export function startWorkbench(): void {
   setFileOpener((files, folders) => opening.load().then(() => opening.value?.openFiles(files, folders)));
+  setWorkSaver(async () => (await import('../features/course/leaving/work-file.ts')).saveWork());
   void startPersistence(() => defaultFile(usePreferences.getState().language));
   followMarking();
   followControls();

@@ -15,6 +15,17 @@ export function setFileOpener(open: FileOpener): void {
   opener = open;
 }
 
+let workSaver: (() => Promise<void>) | undefined;
+
+/** Sets what saves all of the user's work to a file. The app supplies it, because the work belongs to several features. */
+export function setWorkSaver(save: () => Promise<void>): void {
+  workSaver = save;
+}
+
+export function saveAllWork(): void {
+  workSaver?.().catch(reportFailure);
+}
+
 export function reportFailure(error: unknown): void {
   // The user has left the cluster or stopped its worker, so nobody waits for the result.
   if (error instanceof CommandAbandonedError) return;

@@ -1,5 +1,6 @@
 // Puts files and projects into the editor, beside those that are open.
 import type { SavedFile } from '#app/state/files/saved-files.ts';
+import { noteTextsInFile } from '#app/state/on-disk.ts';
 import { inFreeFolders } from '#app/project/opening.ts';
 import { projectOf } from '#app/project/paths.ts';
 import { isToolRole, roleOf } from '#app/project/roles.ts';
@@ -22,6 +23,7 @@ export async function addToEditor(given: readonly SavedFile[]): Promise<readonly
   if (given.length === 0) return [];
   await filesLoaded;
   flushEdits();
+  noteTextsInFile(given);
 
   const own = given.filter(({ id }) => id === undefined);
   const files = [...inFreeFolders(own, useFiles.getState().files), ...given.filter(({ id }) => id !== undefined)];

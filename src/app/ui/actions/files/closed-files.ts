@@ -1,6 +1,8 @@
 // Restores and deletes the files that `closeFile` has kept.
 import { commonFolder } from '#app/project/paths.ts';
+import { noteTextsInFile } from '#app/state/on-disk.ts';
 import { randomId } from '#app/state/storage.ts';
+import { applyClosedChanges, checkClosedFiles } from './closed-changes.ts';
 import {
   type ClosedFiles,
   type EditorFile,
@@ -9,6 +11,7 @@ import {
   filesBeside,
   flushEdits,
   freeName,
+  hasSameFiles,
   isOwnFile,
   isSameFile,
   setAllFiles,
@@ -27,6 +30,15 @@ export const folderOfClosed = ({ files }: ClosedFiles): string => (files.length 
 export function deleteClosedFiles(records: readonly ClosedFiles[]): void {
   const ids = new Set(records.map(({ id }) => id));
   setClosedFiles(useClosedFiles.getState().closed.filter(({ id }) => !ids.has(id)));
+}
+
+/** Adds the closed files of a saved file, unless they are here already. */
+export function importClosedFiles(saved: unknown): void {
+  const { closed } = useClosedFiles.getState();
+  const records = checkClosedFiles(saved).filter((record) => !closed.some((each) => hasSameFiles(each, record)));
+  const added = records.map((record) => ({ ...record, id: randomId() }));
+  setClosedFiles(applyClosedChanges(closed, { added, removedIds: [] }));
+  noteTextsInFile(added.flatMap(({ files }) => files));
 }
 
 /** Returns the files whose names a restored file must avoid. In a lesson, one of the user's own is shown beside the lesson's. */

@@ -4,6 +4,7 @@ import i18next from 'i18next';
 import { bytesOfArchive, isPackedSubchart } from '#lib/base/packed-chart.ts';
 import { currentCluster, library } from '#app/state/clusters/open.ts';
 import type { Cluster } from '#app/state/clusters/library.ts';
+import { noteInFile, noteTextsInFile, stampOfCluster } from '#app/state/on-disk.ts';
 import { world } from '#app/state/store.ts';
 import { useWorld } from '#app/state/world.ts';
 import { activeFile, allFiles, type EditorFile, flushEdits, freeName, useFiles } from './files.ts';
@@ -35,8 +36,10 @@ export function downloadPieces(name: string, pieces: readonly string[]): void {
   save(pathParts(name).join('-'), new Blob([...pieces]));
 }
 
+/** Returns all files, for a download. */
 function editorFiles(): readonly EditorFile[] {
   flushEdits();
+  noteTextsInFile(allFiles());
   return allFiles();
 }
 
@@ -46,7 +49,10 @@ const bytesOfFile = ({ name, text }: EditorFile): Uint8Array<ArrayBuffer> =>
 export function downloadActiveFile(): void {
   flushEdits();
   const file = activeFile(useFiles.getState());
-  if (file) save(pathParts(file.name).at(-1) ?? file.name, bytesOfFile(file));
+  if (!file) return;
+
+  save(pathParts(file.name).at(-1) ?? file.name, bytesOfFile(file));
+  noteTextsInFile([file]);
 }
 
 export function zipFiles(files: readonly EditorFile[]): Uint8Array<ArrayBuffer> {
@@ -73,6 +79,7 @@ async function downloadClusters(clusters: readonly Cluster[], name: string): Pro
     if (session) exported.push({ session, ...(given !== undefined && { name: given }), ...(lesson && { lesson }) });
   }
   save(pathParts(name).join('-') + SESSION_FILE_EXTENSION, formatSessionFile({ clusters: exported, files: editorFiles() }));
+  noteInFile(clusters, ({ info }) => stampOfCluster(info));
 }
 
 /** Downloads a cluster, by default the open one, with the editor's files. */

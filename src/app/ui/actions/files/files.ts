@@ -1,6 +1,7 @@
 // The files in the editor. Each lesson has its own, and so has the user outside lessons. persistence.ts saves them all.
 import { create } from 'zustand';
 import { keepWhileReading } from '#app/state/suspended-work.ts';
+import { noteTextsInFile } from '#app/state/on-disk.ts';
 import { randomId } from '#app/state/storage.ts';
 import { chooseTool } from '../layout.ts';
 
@@ -217,8 +218,9 @@ export function activateNeighbour(step: 1 | -1): void {
   });
 }
 
-/** Adds a file, activates it and returns its id. */
+/** Adds a file, activates it and returns its id. Its text is not the user's work, unless it is a copy of another file. */
 export function addFile(name: string, text: string, id = randomId()): string {
+  if (allFiles().every((file) => file.text !== text)) noteTextsInFile([{ text }]);
   useFiles.setState((state) => withFile(state, newFile(name, text, id)));
   chooseTool('editor');
   return id;

@@ -1,6 +1,7 @@
 // Decides which stored files belong to a lesson: when it is left, when files are imported, and in the storage of earlier releases.
 import { type Lesson, filesBefore } from '#app/lessons/lesson.ts';
 import { type SavedFile, lessonFileId } from '#app/state/files/saved-files.ts';
+import { noteTextsInFile } from '#app/state/on-disk.ts';
 import { randomId, readStored, writeStored } from '#app/state/storage.ts';
 import { type EditorFile, allFiles, filesBeside, flushEdits, freeName, isNumberedCopy, setAllFiles } from './files.ts';
 
@@ -41,6 +42,7 @@ function withImported(files: readonly EditorFile[], file: SavedFile): readonly E
 /** Stores each file with its lesson, or as the user's own. The `continued` lessons go on with the saved texts, and keep edited ones too. */
 export function storeSavedFiles(saved: readonly SavedFile[], continued: readonly Lesson[]): void {
   flushEdits();
+  noteTextsInFile(saved);
   let files = allFiles();
   for (const file of saved) {
     const lesson = continued.find((each) => givenName(each, file.id) !== undefined);

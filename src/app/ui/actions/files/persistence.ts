@@ -1,5 +1,6 @@
 // Saves the editor's files shortly after each change, and shows the changes that other tabs make.
 import i18next from 'i18next';
+import { noteTextsInFile } from '#app/state/on-disk.ts';
 import { setFilesProblem } from '#app/state/save-status.ts';
 import { requestPersistentStorage, webStorage } from '#app/state/storage.ts';
 import { notifyUntilRead } from '../../kit/notices.ts';
@@ -69,6 +70,7 @@ export let starterFile: (() => Pick<EditorFile, 'name' | 'text'>) | undefined;
 export async function startPersistence(first: () => Pick<EditorFile, 'name' | 'text'>): Promise<void> {
   starterFile = first;
   await fileSync.load(first);
+  noteTextsInFile([first()]);
   markLoaded();
   useFiles.subscribe((state, before) => {
     if (isApplyingSync) return;

@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isOnDisk } from '#app/state/address.ts';
 import type { ClusterInfo } from '#app/state/clusters/cluster.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 import { deleteCluster, openSavedCluster, renameCluster } from '#app/state/clusters/open.ts';
@@ -74,7 +73,7 @@ export function ClustersDialog({ onClose }: { readonly onClose: () => void }): R
       size="broad"
       onClose={onClose}
       title={t('clusters.title')}
-      explain={t(isOnDisk ? 'clusters.explainOnDisk' : 'clusters.explain')}
+      explain={t('clusters.explain')}
       testId="clusters-dialog"
       actions={
         <>

@@ -9,12 +9,12 @@ import { exportProgress } from './transfer.ts';
 
 const NOTE_READ = 'lessons.storageNoteRead';
 
-/** Warns that the browser may evict the progress. It does not come back once the user has answered it. */
+/** Warns that the browser may evict the progress, until the user has answered. On a disk, `SaveOffer` acts instead. */
 export function StorageNote(): React.ReactNode {
   const { t } = useTranslation('course');
   const [isShown, setShown] = useState(false);
   useEffect(() => {
-    if (readStored(NOTE_READ) === undefined) void isStoragePersistent().then((isPersistent) => setShown(isOnDisk || !isPersistent));
+    if (readStored(NOTE_READ) === undefined) void isStoragePersistent().then((isPersistent) => setShown(!isOnDisk && !isPersistent));
   }, []);
   const dismiss = (): void => {
     writeStored(NOTE_READ, 'true');
@@ -23,7 +23,7 @@ export function StorageNote(): React.ReactNode {
   if (!isShown) return null;
   return (
     <div className={styles['row']} role="note" data-testid="storage-note">
-      <span className={styles['note']}>{t(isOnDisk ? 'keptForThisFile' : 'mayBeDeleted')}</span>
+      <span className={styles['note']}>{t('mayBeDeleted')}</span>
       <Button
         look="outlined"
         icon="download"

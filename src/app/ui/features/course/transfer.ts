@@ -7,28 +7,35 @@ import { merged } from '#app/lessons/review/cards.ts';
 import { storeCards, storedCards } from '#app/lessons/review/store.ts';
 import { mergedSite, storeSite, storedSite } from '#app/lessons/site/store.ts';
 import { loadCourseProgress } from '#app/lessons/standing.ts';
-import { PROGRESS_LISTS, addIds, storedIds } from '#app/lessons/stored-progress.ts';
+import { PROGRESS_LISTS, achievementStamps, addIds, storedIds } from '#app/lessons/stored-progress.ts';
 import { library, saveCluster } from '#app/state/clusters/open.ts';
 import { downloadText } from '../../actions/files/download.ts';
 import { MAX_TOTAL_MB } from '#app/project/open/read-files.ts';
 import { readText } from '#app/state/read-text.ts';
 import { type SavedFile, lessonFileId } from '#app/state/files/saved-files.ts';
 import type { ClusterInfo } from '#app/state/clusters/cluster.ts';
-import { allFiles, flushEdits } from '../../actions/files/files.ts';
+import type { Change } from '#app/state/clusters/library.ts';
+import type { ExportedCluster } from '#app/state/files/session-file.ts';
+import { noteInFile, noteTextsInFile, stampOfCluster } from '#app/state/on-disk.ts';
+import type { SavedSession } from '#protocol/index.ts';
+import { importClosedFiles } from '../../actions/files/closed-files.ts';
+import { allFiles, flushEdits, isOwnFile, setAllFiles } from '../../actions/files/files.ts';
+import { filesLoaded, starterFile } from '../../actions/files/persistence.ts';
 import { importFiles } from '../../actions/start-lesson.ts';
 import { listClusters } from '#app/lessons/saved-clusters.ts';
 
-const byChange = (a: ClusterInfo, b: ClusterInfo): number => a.changeOrder - b.changeOrder;
+export const byChange = (a: ClusterInfo, b: ClusterInfo): number => a.changeOrder - b.changeOrder;
 
 /** Returns the last cluster of each lesson, and the last finished one if another attempt is under way. The latest comes last. */
-function clustersToExport(clusters: readonly ClusterInfo[]): readonly ClusterInfo[] {
+export function clustersToExport(clusters: readonly ClusterInfo[]): readonly ClusterInfo[] {
   const latest = new Map<string, ClusterInfo>();
   for (const info of clusters.toSorted(byChange))
     if (info.lesson) latest.set(`${info.lesson.id} ${info.lesson.assigned?.id} ${isFinished(info.lesson)}`, info);
   return [...latest.values()].toSorted(byChange);
 }
 
-export async function exportProgress(): Promise<void> {
+/** Returns the contents of a progress file that is about to be saved. */
+export async function gatherProgress(): Promise<ProgressFile> {
   await saveCluster('playhead');
   await library.flush();
   const { clusters } = await loadCourseProgress();
@@ -41,7 +48,25 @@ export async function exportProgress(): Promise<void> {
   const files = allFiles();
   const lists: IdLists = Object.fromEntries(PROGRESS_LISTS.map((name) => [name, [...storedIds(name)]]));
   const progress = { ...lists, finished: [...finishedLessons()], started, review: storedCards(), files, site: storedSite() };
-  downloadText('wheelhouse-progress.json', formatProgress(progress));
+
+  noteProgressInFile(progress);
+  noteInFile(
+    clusters.filter(({ lesson }) => lesson),
+    stampOfCluster,
+  );
+  return progress;
+}
+
+function noteProgressInFile(progress: ProgressFile): void {
+  noteTextsInFile(progress.files ?? []);
+  noteInFile(
+    achievementStamps((list) => progress[list] ?? []),
+    String,
+  );
+}
+
+export async function exportProgress(): Promise<void> {
+  downloadText('wheelhouse-progress.json', formatProgress(await gatherProgress()));
 }
 
 /** Whether an imported attempt has got further than the one here. Finished and unfinished attempts are compared separately. */
@@ -73,6 +98,34 @@ function storeEarlierStandings({ finished, started }: ProgressFile): void {
   }
 }
 
+/** Stores a cluster of a file. A changed one is where its lesson continues, or where a new tab starts. */
+async function addCluster({ session, ...about }: ExportedCluster, origin: ClusterInfo['origin'], change: Change): Promise<void> {
+  const cluster = library.add(session, { ...about, origin });
+  await library.update(cluster, change);
+  noteInFile([cluster.info], stampOfCluster);
+}
+
+async function hasCluster({ session }: ExportedCluster, clusters: readonly ClusterInfo[]): Promise<boolean> {
+  const contentOf = (saved: SavedSession | undefined): string => JSON.stringify([saved?.config, saved?.inputs, saved?.demo, saved?.sheet]);
+  for (const { id, summary } of clusters)
+    if (summary.inputs === session.inputs.length && contentOf((await library.find(id))?.session) === contentOf(session)) return true;
+  return false;
+}
+
+/** Adds what only a file of all work has. */
+async function importOtherWork({ clusters = [], closed, files = [] }: ProgressFile, known: readonly ClusterInfo[]): Promise<void> {
+  for (const cluster of clusters)
+    if (!(await hasCluster(cluster, known))) await addCluster(cluster, 'file', cluster.lesson ? 'content' : 'work');
+
+  await filesLoaded;
+  importClosedFiles(closed);
+  // The file with which an empty editor starts would push the user's own of that name aside.
+  const starter = starterFile?.();
+  const isReplaced = files.some((file) => isOwnFile(file) && file.name === starter?.name);
+  flushEdits();
+  if (isReplaced) setAllFiles(allFiles().filter((file) => !isOwnFile(file) || file.name !== starter?.name || file.text !== starter.text));
+}
+
 export type ImportResult =
   | { readonly code: 'imported'; readonly finished: number; readonly started: number }
   | { readonly code: 'notProgress' | 'damaged' | 'newer' | 'notStored' };
@@ -89,11 +142,13 @@ export async function importProgress(file: Blob): Promise<ImportResult> {
   const clusters = await listClusters();
   const further = read.started.filter((started) => isFurther(started, clusters));
   // Mark each cluster as changed, because a lesson continues in its most recently changed cluster.
-  for (const { progress, session } of further) await library.update(library.add(session, { origin: 'lesson', lesson: progress }), 'work');
+  for (const { progress, session } of further) await addCluster({ session, lesson: progress }, 'lesson', 'work');
+  if (read.clusters) await importOtherWork(read, clusters);
   const continued = further.map(({ progress }) => progress);
   const continuedIds = continued.flatMap(({ id, assigned }) => (assigned ? [] : id));
   if (read.site && !storeSite(mergedSite(storedSite(), read.site, continuedIds))) return { code: 'notStored' };
   await importFiles(read.files ?? further.flatMap(appliedLessonFiles), continued);
+  noteProgressInFile(read);
   const finished = finishedLessons().size - before.size;
   return { code: 'imported', finished, started: continued.filter((progress) => !isFinished(progress)).length };
 }

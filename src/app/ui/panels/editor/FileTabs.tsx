@@ -1,9 +1,10 @@
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isOnDisk } from '#app/state/address.ts';
 import { isEmbedded } from '#app/state/embed.ts';
 import { baseName } from '#lib/shell/paths.ts';
 import { isBelow, projectOf } from '#app/project/paths.ts';
-import { download, pickFiles } from '../../actions/files/actions.ts';
+import { download, pickFiles, saveAllWork } from '../../actions/files/actions.ts';
 import { tabLabelOf } from '#lib/base/file-type.ts';
 import { foldEditor, type TerminalPlace } from '../../actions/layout.ts';
 import { Button, IconButton } from '../../kit/Button.tsx';
@@ -166,6 +167,11 @@ function FileMenu({ onSamples, onClosedFiles, onRename }: FileMenuProps): React.
       <MenuItem icon="download" testId="download-session" onSelect={() => download((files) => files.downloadSession())}>
         {t('work:files.downloadSession')}
       </MenuItem>
+      {isOnDisk && (
+        <MenuItem icon="download" testId="save-work" onSelect={saveAllWork}>
+          {t('work:leaving.save')}
+        </MenuItem>
+      )}
       {canFold && (
         <MenuItem icon="foldLeft" testId="fold-editor" aside={<KeyHint keys="Mod+B" />} onSelect={() => foldEditor(true)}>
           {t('shell:panels.foldEditor')}
