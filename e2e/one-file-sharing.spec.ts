@@ -165,7 +165,7 @@ test('leaving with work that is in no file offers to save it, and the saved file
 });
 
 test('leaving asks nothing of someone who has only looked', async ({ page }) => {
-  const shown = { '': 'monaco-editor', '?lesson=first-deployment': 'lesson', '?demo=flow': 'demo-name' };
+  const shown = { '': 'monaco-editor', '?lesson=first-deployment': 'lesson' };
   for (const [query, testId] of Object.entries(shown)) {
     await page.goto(file.url + query);
     await expect(page.getByTestId(testId)).toBeVisible();

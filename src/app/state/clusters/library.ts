@@ -4,17 +4,8 @@ import { Database, type SaveProblem, type Transaction, saveProblemOf } from '../
 import { IN_LESSON, type WebStorage, randomId } from '../storage.ts';
 import { type ClusterInfo, type LessonProgress, PREPARING, type StoredCluster, lastChanged, summaryOf } from './cluster.ts';
 import { ClusterLease } from './lease.ts';
-import {
-  CLUSTER_DATABASE,
-  type ClusterSchema,
-  describeV1Sessions,
-  migrateV1Sessions,
-  nextCounters,
-  upgrade,
-  v1OwnKey,
-  validSession,
-} from './schema.ts';
-import { allRecords, deleteRecord, getRecord, putRecord, renameRecord } from './records.ts';
+import { CLUSTER_DATABASE, describeV1Sessions, migrateV1Sessions, nextCounters, upgrade, v1OwnKey, validSession } from './schema.ts';
+import { type ClusterSchema, allRecords, deleteRecord, getRecord, putRecord, renameRecord } from './records.ts';
 import { anchorProgress } from './solved-moments.ts';
 import { type Journal, type Playhead, sessionAt, takeJournal, writeJournal } from './journal.ts';
 

@@ -2,11 +2,17 @@
 //
 // Release 1.7.0 takes every record in `clusters` for one of its own, and starts empty if it cannot open the latest. So the record of a
 // later simulator's cluster is in `sessions`, where that release skips what is no session.
+import type { DBSchema } from 'idb';
 import { VERSION_NUMBER, isNewerBehavior } from '#lib/base/compat/versions.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import type { Transaction } from '../database.ts';
 import type { ClusterInfo } from './cluster.ts';
-import type { ClusterSchema } from './schema.ts';
+
+export interface ClusterSchema extends DBSchema {
+  /** Keyed by cluster id, or by `laterKey`. Version 1 had only this store, keyed by tab. */
+  sessions: { key: string; value: unknown };
+  clusters: { key: string; value: ClusterInfo };
+}
 
 type Stores = Transaction<ClusterSchema>;
 

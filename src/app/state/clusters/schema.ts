@@ -1,17 +1,11 @@
 // The `wheelhouse` database and its migration. docs/formats.md describes each version.
-import type { DBSchema, IDBPDatabase } from 'idb';
+import type { IDBPDatabase } from 'idb';
 import type { SavedSession } from '#protocol/index.ts';
 import type { Transaction } from '../database.ts';
 import { checkSession } from '../saved-session.ts';
 import { randomId } from '../storage.ts';
 import { type ClusterInfo, summaryOf } from './cluster.ts';
-import { allRecords } from './records.ts';
-
-export interface ClusterSchema extends DBSchema {
-  /** Keyed by cluster id. Version 1 had only this store, keyed by tab. See records.ts for its other keys. */
-  sessions: { key: string; value: unknown };
-  clusters: { key: string; value: ClusterInfo };
-}
+import { type ClusterSchema, allRecords } from './records.ts';
 
 /** Keep this version. Older one files share the database, and a higher one would stop them from saving. */
 export const CLUSTER_DATABASE = { name: 'wheelhouse', version: 2 } as const;
