@@ -74,6 +74,10 @@ test('a Marp file with pictures is given between two demos, from its link and wi
     await page.keyboard.press('ArrowRight');
     await expect(slideOf(page)).toContainText(text);
     if (width > 0) await expect.poll(() => pictureWidth(page)).toBeGreaterThan(width);
+    if (text === 'Pods are disposable') {
+      // Its background takes the right two fifths, from top to bottom.
+      expect(await slideOf(page).getByTestId('sheet-picture').boundingBox()).toMatchObject({ x: 768, y: 0, width: 512 });
+    }
     expect((await measureSlide(page)).cut).toEqual([]);
   }
   await expectAccessible(page);

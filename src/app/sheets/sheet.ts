@@ -1,10 +1,12 @@
 // A sheet is somebody's own lab or slides in Markdown. Each line of its code is a command, a file, output, or not used.
-import type { Deck } from './read/dialects/slides.ts';
+import type { Deck } from './read/deck/deck.ts';
 import type { Source } from './read/source.ts';
 
 export interface Prose {
   readonly kind: 'prose';
   readonly markdown: string;
+  /** It is in the speaker's notes. */
+  readonly isNote?: true;
 }
 
 /** A part that the reader has classed. Its text has one line for each line of the Markdown. */
@@ -64,6 +66,8 @@ const MIGHT_BE_STEP = {
   warned: true,
   alternative: true,
   otherTab: true,
+  notes: true,
+  maybeNotes: true,
   synopsis: true,
   unclear: true,
   script: true,

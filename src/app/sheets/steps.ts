@@ -22,13 +22,27 @@ export function startOfChapter({ steps }: Sheet, chapter: number): Position {
 
 export type Move = { readonly step: Step } | Position;
 
-/** Returns the page on screen, counted from 0, or undefined if the chapter is no slide. */
-export function pageAt(sheet: Sheet, position: Position): number | undefined {
-  const slide = slideAt(sheet, chapterAt(sheet, position));
-  return slide && Math.min(position.page ?? 0, slide.pages.length - 1);
+const hasCommand = ({ chapters }: Sheet, chapter: number): boolean =>
+  chapters[chapter]?.parts.some(({ kind }) => kind === 'command') === true;
+
+/** Returns the last `page` of a chapter. After the pages of a slide with commands comes one more, on which they run. */
+export function lastPageOf(sheet: Sheet, chapter: number): number {
+  const count = slideAt(sheet, chapter)?.pages.length ?? 0;
+  return hasCommand(sheet, chapter) ? count : Math.max(0, count - 1);
 }
 
-const lastPageOf = (sheet: Sheet, chapter: number): number => (slideAt(sheet, chapter)?.pages.length ?? 1) - 1;
+/** Returns the `page` that a position stands for, also where it shows no slide. */
+function placeIn(sheet: Sheet, chapter: number, { page = 0, next }: Position): number {
+  const hasBegun = hasCommand(sheet, chapter) && next > startOfChapter(sheet, chapter).next;
+  return Math.min(hasBegun ? Infinity : page, lastPageOf(sheet, chapter));
+}
+
+/** Returns the page on screen, counted from 0, or undefined if the room sees no slide. */
+export function pageAt(sheet: Sheet, position: Position): number | undefined {
+  const chapter = chapterAt(sheet, position);
+  const page = placeIn(sheet, chapter, position);
+  return slideAt(sheet, chapter)?.pages[page] && page;
+}
 
 /** Returns the move of PageDown, or undefined at the sheet's end. A slide shows its files as code, so they take no press of their own. */
 export function moveAfter(sheet: Sheet, position: Position): Move | undefined {
@@ -45,7 +59,9 @@ export function moveAfter(sheet: Sheet, position: Position): Move | undefined {
 export function moveBefore(sheet: Sheet, position: Position): Move | undefined {
   const [step, current, page] = [sheet.steps[position.next - 1], chapterAt(sheet, position), pageAt(sheet, position)];
   if (page === undefined && step && step.chapter >= current) return { step };
-  if (page !== undefined && page > 0) return { chapter: current, page: page - 1, next: position.next };
+
+  const place = placeIn(sheet, current, position);
+  if (place > 0) return { chapter: current, page: place - 1, next: position.next };
 
   const chapter = shownChapters(sheet).findLast((index) => index < current);
   if (chapter === undefined) return undefined;

@@ -25,6 +25,15 @@ test('a link to slides opens on the same page, with its picture', () => {
   expect(saved.pictures).toEqual(BUOY);
 });
 
+test('a link to slides has the steps of its own revision, and revision 4 has none from the notes', () => {
+  const { text, name, reading } = sessionIn(fixture('slides-with-notes.link')).sheet!;
+  const stepsBy = (revision: number) => (parseSavedSheet(text, name, { ...reading!, revision }) as Sheet).steps.map((step) => step.text);
+
+  expect(reading?.revision).toBe(4);
+  expect(stepsBy(4)).toEqual(['kubectl create namespace shop']);
+  expect(stepsBy(3)).toEqual(['kubectl create namespace shop', 'kubectl delete namespace shop']);
+});
+
 test('a link file brings the pictures that its link has left out', () => {
   const file = fixture('slides.wheelhouse-link.json');
   const session = sessionIn(String(parseLinkFile(file, new URL('https://school.example/'))));

@@ -1,6 +1,9 @@
 // Writes and reads the sheets of tests.
 import { parseSheet } from '#app/sheets/read/parse.ts';
 import type { Sheet } from '#app/sheets/sheet.ts';
+import type { SlidePage } from '#app/sheets/slides/pages.ts';
+import { slideAt } from '#app/sheets/slides/slide.ts';
+import { shownChapters } from '#app/sheets/steps.ts';
 
 export const fenced = (info: string, ...lines: readonly string[]): string => ['```' + info, ...lines, '```'].join('\n');
 
@@ -9,3 +12,7 @@ export function readSheetLines(lines: readonly string[], corrections: readonly s
   if (typeof sheet === 'string') throw new Error(sheet);
   return sheet;
 }
+
+/** Lists the pages that the room sees while the sheet is presented. */
+export const shownPages = (sheet: Sheet): readonly SlidePage[] =>
+  shownChapters(sheet).flatMap((index) => slideAt(sheet, index)?.pages ?? []);

@@ -61,6 +61,8 @@ export default {
     warned: 'The text says not to run it.',
     alternative: 'The text gives it as an alternative.',
     otherTab: 'It is in another tab.',
+    notes: 'It is in the speaker’s notes, or on a hidden slide.',
+    maybeNotes: 'It follows “Note:”, which may begin the speaker’s notes.',
     synopsis: 'It shows a command’s syntax.',
     unclear: 'It may be a command, or output.',
     script: 'It is a script without a name.',

@@ -60,6 +60,8 @@ export default {
     warned: '正文提示不要运行。',
     alternative: '这是正文给出的备选做法。',
     otherTab: '它在另一个标签页里。',
+    notes: '这是讲稿或隐藏的幻灯片里的内容。',
+    maybeNotes: '它在“Note:”之后，可能是讲稿里的内容。',
     synopsis: '这只是命令的语法说明。',
     unclear: '这可能是命令，也可能是输出。',
     script: '这是一个没有名字的脚本。',

@@ -1,15 +1,16 @@
 // Groups a sheet's parts into chapters, which begin at headings and at the separators of slides.
 import type { Sheet, SheetChapter, Step } from '../sheet.ts';
+import { withoutBackgrounds } from '../slides/picture-marks.ts';
 import type { HeadingBlock } from './blocks.ts';
-import type { Deck } from './dialects/slides.ts';
+import type { Deck } from './deck/deck.ts';
 import type { Passage } from './drafts.ts';
 import type { ClassedDraft } from './files.ts';
 import { plainWords } from './markup.ts';
-import type { Source } from './source.ts';
+import { type Source, isBlank } from './source.ts';
 
 export interface Document {
   readonly title: string;
-  /** The lines after the front matter. */
+  /** The lines from which the slides are set. */
   readonly source: Source;
   readonly deck: Deck;
 }
@@ -47,26 +48,34 @@ function asOneSlide(parts: readonly ClassedDraft[], deck: Deck): readonly Classe
   const heading = parts.find(isHeading);
   if (!heading) return parts;
 
-  const isWithin = (part: ClassedDraft): part is HeadingBlock => isHeading(part) && (deck.isMarp || part.level > heading.level);
+  const isWithin = (part: ClassedDraft): part is HeadingBlock => isHeading(part) && (deck.tool === 'marp' || part.level > heading.level);
   const others = parts.filter((part) => part !== heading).map((part) => (isWithin(part) ? passage(`### ${part.title}`) : part));
   return [heading, ...others];
 }
 
-/** Makes one chapter of each slide that has no command, also if it has only a heading or a picture. */
+/** A background that is written above a heading belongs to that heading's slide. */
+function withHeadingFirst(parts: readonly ClassedDraft[], deck: Deck): readonly ClassedDraft[] {
+  const [first, second, ...rest] = parts;
+  const isBackground = first?.kind === 'prose' && isBlank(withoutBackgrounds(first.markdown));
+  return isBackground && second && isHeading(second) && !deck.earlier ? [second, first, ...rest] : parts;
+}
+
+/** Makes one chapter of each slide, also if it has only a heading or a picture. In a lab, a section with commands keeps its headings. */
 export function withWholeSlides(parts: readonly ClassedDraft[], { source, deck }: Document): readonly ClassedDraft[] {
   const slides: { readonly line: number; readonly separator?: HeadingBlock; readonly parts: ClassedDraft[] }[] = [{ line: 0, parts: [] }];
   for (const part of withWholeTitles(parts, source)) {
     if (part.kind === 'heading' && part.level === 0) slides.push({ line: part.line, separator: part, parts: [] });
-    else if (isHeading(part) && part.level <= deck.dividerLevel) slides.push({ line: part.line, parts: [part] });
+    else if (isHeading(part) && deck.dividerLevels.includes(part.level)) slides.push({ line: part.line, parts: [part] });
     else slides.at(-1)?.parts.push(part);
   }
 
   const joined = slides.flatMap(({ line, separator, parts: own }, index) => {
     const lines = linesBetween(source, line, slides[index + 1]?.line);
-    const isOnlyPicture = own.length === 0 && lines.some(({ text }) => HTML_PICTURE.test(text));
-    const isOneSlide = (deck.isMarp || deck.hasSeparators) && !own.some(({ kind }) => kind === 'command');
+    const isOnlyPicture = own.length === 0 && lines.some((each) => HTML_PICTURE.test(each.text) || deck.backgroundLines.has(each.line));
+    const keepsCommands = deck.tool !== undefined && !deck.earlier;
+    const isOneSlide = (deck.tool === 'marp' || deck.hasSeparators) && (keepsCommands || !own.some(({ kind }) => kind === 'command'));
 
-    const content = isOnlyPicture ? [passage('')] : isOneSlide ? asOneSlide(own, deck) : own;
+    const content = isOnlyPicture ? [passage('')] : isOneSlide ? asOneSlide(own, deck) : withHeadingFirst(own, deck);
     return separator ? [separator, ...content] : content;
   });
 
@@ -99,7 +108,8 @@ export function sheetOf(parts: readonly ClassedDraft[], { title, source, deck }:
     }
 
     if (!chapter) chapters.push((chapter = { title: chapters.at(-1)?.title ?? title, level: 0, parts: [], line: separatorLine }));
-    if (part.kind === 'prose') chapter.parts.push({ kind: 'prose', markdown: part.markdown });
+    if (part.kind === 'prose')
+      chapter.parts.push({ kind: 'prose', markdown: part.markdown, ...(part.aside === 'notes' && { isNote: true }) });
     else if (part.kind === 'listing' || part.kind === 'unused') chapter.parts.push(part);
     else {
       const step = { ...part, index: steps.length, chapter: chapters.length - 1 };

@@ -13,6 +13,13 @@ const WORDS_LENGTH_MAX = 2_000;
 
 export const startsWithTag = (text: string): boolean => text.trimStart().slice(0, WORDS_LENGTH_MAX).search(TAG) === 0;
 
+/** Changes the text outside backticks. */
+export const outsideCode = (text: string, change: (piece: string) => string): string =>
+  text
+    .split(/(`[^`]*`)/)
+    .map((piece, index) => (index % 2 === 1 ? piece : change(piece)))
+    .join('');
+
 /** Code in backticks keeps its tags, and a `<code>` element gets backticks. */
 export function withoutTags(text: string): string {
   const pieces = text

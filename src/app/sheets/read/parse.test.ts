@@ -528,7 +528,7 @@ describe('a correction', () => {
 
 describe('chapters', () => {
   test('begin at headings and slide separators, after the front matter', () => {
-    const slides = ['---', 'title: "Pods"', 'marp: true', '---', 'Welcome', '', '---', 'class: center', '', '## The **first** pod', 'Text'];
+    const slides = ['---', 'title: "Pods"', '---', 'Welcome', '', '---', 'class: center', '', '## The **first** pod', 'Text'];
     const { title, chapters } = read([...slides, '---', 'More', '', '二、服务', '=====', '###删除', 'End']);
     expect(title).toBe('Pods');
     expect(chapters.map((chapter) => [chapter.level, chapter.title, chapter.parts.length])).toEqual([

@@ -14,9 +14,8 @@ import { withCautions, withLaterWarnings } from './cautions.ts';
 import { type Document, sheetOf, withWholeSlides } from './chapters.ts';
 import { looksPrinted } from './command-lines.ts';
 import { withCorrections } from './corrections.ts';
-import { toCommonMark } from './dialects/index.ts';
-import { deckOf, frontMatterTitle, withoutFrontMatter } from './dialects/slides.ts';
-import type { DialectRules } from './dialects/tabs.ts';
+import { type DeckReading, readDeck } from './deck/deck.ts';
+import { CURRENT_DIALECTS, type DialectRules } from './dialects/tabs.ts';
 import { type Code, type Draft, announcesOutput, beyondProse, leadOf, partsAfter, partsBefore } from './drafts.ts';
 import { withEdits } from './edits.ts';
 import { ownName } from './file-names.ts';
@@ -28,7 +27,7 @@ import { withoutPatterns } from './patterns.ts';
 import { CREATES_FILE } from './phrases.ts';
 import { withProseSteps } from './prose-steps.ts';
 import { type InlineReader, proseParts, withUnfencedCode } from './prose.ts';
-import { sourceOf } from './source.ts';
+import { type Source, sourceOf } from './source.ts';
 import { respell } from './spelling.ts';
 import { isOutputLanguage, showsRootPrompt, styleOf } from './styles.ts';
 import { withOneSystem } from './systems.ts';
@@ -36,6 +35,7 @@ import { printsAssignments, transcriptOf, withoutNumbering } from './transcript.
 
 /** The stages in which the revisions of the reader differ. A change to any other stage would also change how saved sheets are read. */
 export interface Rules extends DialectRules {
+  readonly readDeck: (source: Source, rules: DialectRules) => DeckReading;
   /** Rewrites the commands of a block that the terminal would not understand. */
   readonly respell: (block: Block) => Block;
   readonly inlineCommands: InlineReader;
@@ -48,7 +48,8 @@ export interface Rules extends DialectRules {
 }
 
 export const CURRENT_RULES: Rules = {
-  readsTabOptions: true,
+  ...CURRENT_DIALECTS,
+  readDeck,
   respell,
   inlineCommands: instructedCommands,
   setAside: (parts) => withOneSystem(withoutPatterns(parts)),
@@ -117,20 +118,20 @@ const withPrinted = (parts: readonly ClassedDraft[]): readonly ClassedDraft[] =>
 export function parseSheet(text: string, name: string, corrections: readonly string[] = [], rules = CURRENT_RULES): Sheet | SheetProblem {
   if (text.length > SHEET_LIMITS.characters) return 'tooLong';
 
-  const source = sourceOf(text);
-  const written = blocksOf(toCommonMark(source, rules)).map(rules.respell);
+  const { title: ownTitle, lines, source, deck } = rules.readDeck(sourceOf(text), rules);
+  const written = blocksOf(lines).map(rules.respell);
   const blocks = written.flatMap((block) => (block.kind === 'prose' ? withUnfencedCode(block) : [block]));
   const drafts = draftsOf(blocks, rules);
   if (drafts.length >= SHEET_LIMITS.parts) return 'tooManyParts';
 
   const heading = drafts.find((part) => part.kind === 'heading' && part.level > 0);
-  const title = frontMatterTitle(source) || (heading?.kind === 'heading' && heading.title) || name;
+  const title = ownTitle || (heading?.kind === 'heading' && heading.title) || name;
 
   const classed = rules.addImplied(withFiles(rules.setAside(withLaterWarnings(drafts))));
   const parts = withCorrections(withEdits(withApplyOffers(classed)), corrections);
   if (parts.length > 2 * SHEET_LIMITS.parts) return 'tooManyParts';
 
   const hasSeparators = blocks.some((block) => block.kind === 'heading' && block.level === 0);
-  const document = { title, source: withoutFrontMatter(source), deck: deckOf(source, hasSeparators) };
+  const document = { title, source, deck: { ...deck, hasSeparators } };
   return sheetOf(rules.arrangeChapters(withPrinted(parts), document), document);
 }

@@ -1,13 +1,16 @@
 // A saved sheet counts its steps and names its corrections by the reading that it was saved with, so it keeps that revision of the rules.
 import type { SavedSheet } from '#protocol/index.ts';
 import type { Sheet, SheetProblem } from '../sheet.ts';
+import { readEarlierDeck } from './deck/earlier.ts';
 import { CURRENT_RULES, type Rules, parseSheet } from './parse.ts';
 import { inlineCommands } from './prose.ts';
 
 /** Raise this with any change that gives a text other steps, ids or chapters, and keep the rules of the last revision below. */
-export const CURRENT_REVISION = 3;
+export const CURRENT_REVISION = 4;
 
-const SECOND_RULES: Rules = { ...CURRENT_RULES, arrangeChapters: (parts) => parts };
+const THIRD_RULES: Rules = { ...CURRENT_RULES, keepsNoteWords: false, readDeck: readEarlierDeck };
+
+const SECOND_RULES: Rules = { ...THIRD_RULES, arrangeChapters: (parts) => parts };
 
 const FIRST_RULES: Rules = {
   ...SECOND_RULES,
@@ -18,7 +21,7 @@ const FIRST_RULES: Rules = {
   addImplied: (parts) => parts,
 };
 
-const EARLIER_RULES: Partial<Record<number, Rules>> = { 1: FIRST_RULES, 2: SECOND_RULES };
+const EARLIER_RULES: Partial<Record<number, Rules>> = { 1: FIRST_RULES, 2: SECOND_RULES, 3: THIRD_RULES };
 
 export function parseSavedSheet(text: string, name: string, reading: NonNullable<SavedSheet['reading']>): Sheet | SheetProblem {
   const { revision = 1, corrections } = reading;

@@ -1,7 +1,7 @@
 // The lines of a sheet on their way to the Markdown parser. Each keeps its number, whatever a dialect makes of it.
 
-/** The rendered page hides the line in a comment, or behind a tab that is not the chosen one. */
-export type Aside = 'hidden' | 'otherTab';
+/** The rendered page hides the line in a comment, behind a tab that is not the chosen one, or in the speaker's notes. */
+export type Aside = 'hidden' | 'otherTab' | 'notes' | 'maybeNotes';
 
 export interface SourceLine {
   readonly text: string;
@@ -9,7 +9,7 @@ export interface SourceLine {
   readonly line: number;
   /** Set for the lines of a fenced block, which a dialect must not take for its own marks. */
   readonly fenced?: 'opening' | 'content' | 'closing';
-  readonly aside?: Aside;
+  readonly aside?: Aside | undefined;
   /** The author has marked the line's block to be run. */
   readonly isMarked?: true;
 }

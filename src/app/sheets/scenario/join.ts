@@ -11,7 +11,7 @@ import { isScenarioIndex } from '#app/project/markdown.ts';
 import { folderOf, isBelow, pathFrom } from '#app/project/paths.ts';
 import { SHEET_LIMITS } from '#app/state/saved-sheet.ts';
 import type { FileText } from '#protocol/index.ts';
-import { withoutFrontMatter } from '../read/dialects/slides.ts';
+import { withoutFrontMatter } from '../read/deck/front-matter.ts';
 import { type Source, isBlank, sourceOf } from '../read/source.ts';
 import { sheetProblemText } from '../words.ts';
 import { placedAssets } from './assets.ts';

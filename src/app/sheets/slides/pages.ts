@@ -7,12 +7,21 @@ import type { Frame, Row } from './rows.ts';
 /** `title` is centred. The others say where the pictures are. */
 export type SlideLayout = 'title' | 'text' | 'below' | 'left' | 'right';
 
+/** The side of a slide that its backgrounds take, and its share of the width in per cent. */
+interface Split {
+  readonly side: 'left' | 'right';
+  readonly share: number;
+}
+
 export interface SlidePage {
   /** Markdown, like `text`. Empty if the slide has no heading. */
   readonly heading: string;
   readonly text: string;
   readonly pictures: readonly SlidePicture[];
   readonly layout: SlideLayout;
+  /** The pictures behind the text, or beside it if the page is split. */
+  readonly backgrounds: readonly SlidePicture[];
+  readonly split: Split | undefined;
 }
 
 const PICTURES_MAX = 4;
@@ -25,6 +34,12 @@ const HEADING_LETTERS = 42;
 const HEADING_LINE = 1.6;
 /** A paragraph that is longer than a page is cut into pieces of this many lines. */
 const PIECE_LINES = 4;
+/** In per cent. A wider side would leave no room for readable text. */
+const SPLIT_SHARE = { usual: 50, max: 65 } as const;
+/** The margins' share of a slide's width, in per cent. */
+const MARGINS_SHARE = 10;
+/** The lines that the margins of the panels behind the heading and the text take. */
+const PANEL_LINES = 1.5;
 const BALANCING_STEP_LINES = 0.5;
 
 const frameOf = (row: Row | undefined): Frame | undefined => (row && 'frame' in row ? row.frame : undefined);
@@ -121,6 +136,12 @@ function markdownOf(rows: readonly Row[]): string {
   return markdown.trim();
 }
 
+/** The last picture that names a side decides for all. */
+function splitOf(backgrounds: readonly SlidePicture[]): Split | undefined {
+  const { side, sideShare = SPLIT_SHARE.usual } = backgrounds.findLast((picture) => picture.side) ?? {};
+  return side && { side, share: Math.min(sideShare, SPLIT_SHARE.max) };
+}
+
 function layoutOf(rows: readonly Row[], isTitle: boolean): SlideLayout {
   const pictures = picturesOf(rows);
   const height = totalHeight(rows, PAGE_LETTERS);
@@ -134,15 +155,19 @@ function layoutOf(rows: readonly Row[], isTitle: boolean): SlideLayout {
 }
 
 /** Returns at least one page. The first row of text is the slide's heading, if it is one. */
-export function pagesOf(all: readonly Row[]): readonly SlidePage[] {
+export function pagesOf(all: readonly Row[], backgrounds: readonly SlidePicture[] = []): readonly SlidePage[] {
   const first = all.find(({ kind }) => kind !== 'picture');
   const headingRow = first?.kind === 'heading' ? first : undefined;
   const heading = headingRow?.text ?? '';
   const rows = all.filter((row) => row !== headingRow);
 
-  const width = ['left', 'right'].includes(layoutOf(rows, false)) ? BESIDE_PICTURE_LETTERS : PAGE_LETTERS;
-  const headingLines = heading === '' ? 0 : textLines(heading, HEADING_LETTERS);
-  const lines = Math.max(PAGE_LINES / 2, PAGE_LINES - (headingLines - 1) * HEADING_LINE);
+  const split = splitOf(backgrounds);
+  const room = 1 - (split?.share ?? 0) / (100 - MARGINS_SHARE);
+  const panelLines = backgrounds.length > 0 && !split ? PANEL_LINES : 0;
+
+  const width = Math.round(room * (['left', 'right'].includes(layoutOf(rows, false)) ? BESIDE_PICTURE_LETTERS : PAGE_LETTERS));
+  const headingLines = heading === '' ? 0 : textLines(heading, room * HEADING_LETTERS);
+  const lines = Math.max(PAGE_LINES / 2, PAGE_LINES - panelLines - (headingLines - 1) * HEADING_LINE);
 
   const pages = fillEvenly(
     rows.flatMap((row) => withinPage(row, width, lines)),
@@ -150,5 +175,12 @@ export function pagesOf(all: readonly Row[]): readonly SlidePage[] {
     lines,
   );
   const isTitle = headingRow?.level === 1 && pages.length === 1;
-  return pages.map((page) => ({ heading, text: markdownOf(page), pictures: picturesOf(page), layout: layoutOf(page, isTitle) }));
+  return pages.map((page) => ({
+    heading,
+    text: markdownOf(page),
+    pictures: picturesOf(page),
+    layout: layoutOf(page, isTitle),
+    backgrounds,
+    split,
+  }));
 }

@@ -13,6 +13,9 @@ test.each([
   [String.raw`![](C:\Users\Ada\talk\b\logo.svg)`, 'talk/b/logo.svg'],
   ["<img width=200 src='../a/logo.svg'>", 'talk/a/logo.svg'],
   ['<!-- .slide: data-background-image="../sea.jpg" -->', 'talk/Sea.JPG'],
+  ['![The sea][Sea]\n\n---\n\n[sea]: <../sea.jpg> "At noon"', 'talk/Sea.JPG'],
+  [`<!-- _backgroundImage: "url('../sea.jpg')" -->`, 'talk/Sea.JPG'],
+  ['---\nlayout: cover\nbackground: /a/logo.svg\n---', 'talk/a/logo.svg'],
 ])('%s names %s', (text, path) => {
   expect(find(text)).toEqual([path]);
 });

@@ -1,12 +1,16 @@
 // Finds the files of a sheet's pictures among those that the user has opened.
 import { folderOf, pathFrom } from '#app/project/paths.ts';
 import type { FileText } from '#protocol/index.ts';
+import { readDeck } from '../read/deck/deck.ts';
+import { CURRENT_DIALECTS } from '../read/dialects/tabs.ts';
 import { sourceOf } from '../read/source.ts';
-import { isRemote, picturesIn, withPictureMarks } from './picture-marks.ts';
+import { isRemote, pictureSource, picturesIn, withPictureMarks } from './picture-marks.ts';
 
 /** Lists the paths by which a text names its pictures, each once. */
 function localSources(text: string): readonly string[] {
-  const sources = sourceOf(text).flatMap((line) => picturesIn(withPictureMarks(line.text)).map(({ source }) => source));
+  const { source: lines, deck } = readDeck(sourceOf(text), CURRENT_DIALECTS);
+  const written = lines.flatMap((line) => picturesIn(withPictureMarks(line.text)).map(({ source }) => source));
+  const sources = [...written, ...deck.backgrounds.flatMap(({ target }) => (target === undefined ? [] : pictureSource(target)))];
   return [...new Set(sources)].filter((source) => !isRemote(source) && !source.startsWith('data:'));
 }
 

@@ -1,4 +1,5 @@
 // Finds the pictures in a slide's text, however they are written, and reads Marp's options for them.
+import { outsideCode } from '../read/markup.ts';
 
 export interface SlidePicture {
   /** The path or the address, as `pictureSource` spells it. */
@@ -6,6 +7,12 @@ export interface SlidePicture {
   readonly description: string;
   /** Marp's `bg left` or `bg right`. */
   readonly side?: 'left' | 'right' | undefined;
+  /** The side's share of the slide, in per cent. */
+  readonly sideShare?: number | undefined;
+  /** Set for Marp's `bg`: how the picture is scaled. A number is its width in per cent of its room. */
+  readonly background?: 'cover' | 'contain' | 'auto' | number | undefined;
+  /** Marp's `vertical`: the slide's backgrounds stand above each other. */
+  readonly isVertical?: boolean;
   /** In pixels of a slide that is 1280 wide. */
   readonly width?: number | undefined;
   readonly height?: number | undefined;
@@ -20,7 +27,8 @@ const EVENT_HANDLER = /\son\w+\s*=/i;
 /** Matches `w:200`, `height:3cm`, `80%` and `blur:4px`. */
 const VALUE_OPTION =
   /^(?:(?:w|h|width|height|blur|brightness|contrast|drop-shadow|grayscale|hue-rotate|invert|opacity|saturate|sepia):\S+|[\d.]+%)$/;
-const KEYWORD_OPTION = /^(?:bg|(?:left|right)(?::\S+)?|fit|contain|cover|auto|vertical|center|blur|grayscale|sepia|invert|opacity)$/;
+const KEYWORD_OPTION =
+  /^(?:bg|(?:left|right)(?::\S+)?|fit|contain|cover|auto|vertical|center|blur|brightness|contrast|drop-shadow|grayscale|hue-rotate|invert|opacity|saturate|sepia)$/;
 
 export const isRemote = (source: string): boolean => /^(?:https?:|ftp:|\/\/)/i.test(source);
 
@@ -45,6 +53,11 @@ export function pictureSource(written: string): string {
   return path.replace(/^\.\//, '').normalize('NFC');
 }
 
+function scalingIn(words: readonly string[]): 'cover' | 'contain' | 'auto' {
+  if (words.includes('contain') || words.includes('fit')) return 'contain';
+  return words.includes('auto') ? 'auto' : 'cover';
+}
+
 /** Reads a description such as `bg right:40% w:300 The harbour`. In "The left node", `left` is a word of the description. */
 export function pictureOf(alt: string, written: string): SlidePicture {
   const words = alt.split(/\s+/).filter(Boolean);
@@ -53,13 +66,16 @@ export function pictureOf(alt: string, written: string): SlidePicture {
     VALUE_OPTION.test(word) || ((isOnlyOptions || words.includes('bg')) && KEYWORD_OPTION.test(word));
 
   const options = words.filter(isOption).join(' ');
-  const pixels = (pattern: RegExp): number | undefined => Number(pattern.exec(options)?.[1]) || undefined;
+  const figure = (pattern: RegExp): number | undefined => Number(pattern.exec(options)?.[1]) || undefined;
   return {
     source: pictureSource(written),
     description: words.filter((word) => !isOption(word)).join(' '),
     side: (['left', 'right'] as const).find((side) => options.includes(side)),
-    width: pixels(/\bw(?:idth)?:(\d+)(?:px)?(?: |$)/),
-    height: pixels(/\bh(?:eight)?:(\d+)(?:px)?(?: |$)/),
+    sideShare: figure(/(?:left|right):([\d.]+)%/),
+    background: words.includes('bg') ? (figure(/(?:^| )([\d.]+)%/) ?? scalingIn(words)) : undefined,
+    isVertical: options.includes('vertical'),
+    width: figure(/\bw(?:idth)?:(\d+)(?:px)?(?: |$)/),
+    height: figure(/\bh(?:eight)?:(\d+)(?:px)?(?: |$)/),
   };
 }
 
@@ -80,13 +96,6 @@ function markOfTag(tag: string): string {
   return markOf([...sizes, attributeOf(tag, 'alt')?.replaceAll(/[[\]]/g, '') ?? ''].join(' ').trim(), source);
 }
 
-/** Changes the text outside backticks. */
-export const outsideCode = (text: string, change: (piece: string) => string): string =>
-  text
-    .split(/(`[^`]*`)/)
-    .map((piece, index) => (index % 2 === 1 ? piece : change(piece)))
-    .join('');
-
 /** Writes each picture of a line as CommonMark does. */
 export function withPictureMarks(line: string): string {
   return outsideCode(line, (piece) =>
@@ -103,3 +112,6 @@ export function picturesIn(line: string): readonly SlidePicture[] {
 }
 
 export const withoutPictures = (line: string): string => line.replaceAll(MARKDOWN_PICTURE, '');
+
+export const withoutBackgrounds = (line: string): string =>
+  outsideCode(line, (piece) => piece.replaceAll(MARKDOWN_PICTURE, (mark, alt: string) => (alt.split(/\s+/).includes('bg') ? '' : mark)));

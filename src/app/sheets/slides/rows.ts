@@ -14,12 +14,20 @@ export type Row =
   | { readonly kind: 'code' | 'tableRow'; readonly text: string; readonly frame: Frame }
   | { readonly kind: 'picture'; readonly picture: SlidePicture };
 
+export interface RowStyle {
+  /** Marp shows each line break of a paragraph. */
+  readonly keepsLineBreaks: boolean;
+  readonly hasHeadingAttributes: boolean;
+}
+
 /** The rows of one block, and the index of the line after it. */
 type Taken = readonly [rows: readonly Row[], next: number];
 
 const HEADING = /^ {0,3}(#{1,6})\s+(.*)$/;
-/** Closing marks, or attributes such as `{#pods}` and `{bg=white .dark}`. */
-const HEADING_END = / #+ *$|\{(?:[#.]|[\w-]+=)[^{}]{0,200}\} *$/;
+/** Closing marks, or attributes such as `{#pods}`. */
+const HEADING_END = / #+ *$|\{[#.][^{}]{0,200}\} *$/;
+/** Also `{bg=white .dark}`, which is text outside reveal.js. */
+const HEADING_END_WITH_VALUES = / #+ *$|\{(?:[#.]|[\w-]+=)[^{}]{0,200}\} *$/;
 const UNDERLINE = /^(?:=+|-+)\s*$/;
 const LIST_ITEM = /^\s*(?:[-*+]|\d{1,9}[.)])\s/;
 const TABLE_RULE = /^(?=.*\|)(?=.*-)[\s:|-]+$/;
@@ -74,7 +82,7 @@ function takeText(lines: Source, start: number, keepsLineBreaks: boolean): Taken
   return [[{ kind: LIST_ITEM.test(first) ? 'item' : 'paragraph', text }], end];
 }
 
-function take(lines: Source, index: number, isInList: boolean, keepsLineBreaks: boolean): Taken {
+function take(lines: Source, index: number, isInList: boolean, { keepsLineBreaks, hasHeadingAttributes }: RowStyle): Taken {
   const { text = '', fenced } = lines[index] ?? {};
   if (fenced) return takeFenced(lines, index);
   if (isBlank(text)) return [[], index + 1];
@@ -82,7 +90,8 @@ function take(lines: Source, index: number, isInList: boolean, keepsLineBreaks: 
   if (beginsTable(lines, index)) return takeTable(lines, index);
 
   const [, marks, title = ''] = HEADING.exec(text) ?? [];
-  if (marks) return [[{ kind: 'heading', text: title.replace(HEADING_END, '').trim(), level: marks.length }], index + 1];
+  const end = hasHeadingAttributes ? HEADING_END_WITH_VALUES : HEADING_END;
+  if (marks) return [[{ kind: 'heading', text: title.replace(end, '').trim(), level: marks.length }], index + 1];
 
   const isCode = indentOf(text) >= CODE_INDENT && !isInList && !LIST_ITEM.test(text);
   return isCode ? takeIndented(lines, index) : takeText(lines, index, keepsLineBreaks);
@@ -102,8 +111,7 @@ function renumbered(rows: readonly Row[]): readonly Row[] {
   });
 }
 
-/** Marp shows each line break of a paragraph, which `keepsLineBreaks` asks for. */
-export function rowsOf(lines: Source, keepsLineBreaks: boolean): readonly Row[] {
+export function rowsOf(lines: Source, style: RowStyle): readonly Row[] {
   const rows: Row[] = [];
   let isInList = false;
 
@@ -111,7 +119,7 @@ export function rowsOf(lines: Source, keepsLineBreaks: boolean): readonly Row[] 
     const text = lines[index]?.text ?? '';
     if (/^\S/.test(text)) isInList = LIST_ITEM.test(text);
 
-    const [taken, next] = take(lines, index, isInList, keepsLineBreaks);
+    const [taken, next] = take(lines, index, isInList, style);
     for (const row of taken) rows.push(row);
     index = next;
   }

@@ -50,7 +50,15 @@ kubectl get nodes
   test('has one slide between two separators, with its comments as notes', () => {
     expect(slidesIn(deck.join('\n')).slice(0, 4)).toMatchObject([
       { title: 'Pods', notes: 'Ask who has used Docker.', page: { heading: 'Pods', text: '### Week 3\n\nAda', layout: 'title' } },
-      { notes: 'Slowly.', page: { heading: 'Why', text: '- One\n- Two', layout: 'left', pictures: [{ source: 'img/the harbour.jpg' }] } },
+      {
+        notes: 'Slowly.',
+        page: {
+          heading: 'Why',
+          text: '- One\n- Two',
+          split: { side: 'left', share: 40 },
+          backgrounds: [{ source: 'img/the harbour.jpg' }],
+        },
+      },
       { page: { heading: '', text: '', pictures: [{ source: '图片/节点 1.png', description: 'Nodes', width: 400 }] } },
       { page: { heading: 'Part 2', layout: 'title' } },
     ]);

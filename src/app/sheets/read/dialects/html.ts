@@ -1,7 +1,9 @@
 // HTML in Markdown: `<pre>` is code, and comments, scripts and style sheets are not shown.
 import { parseEntities } from 'parse-entities';
 import { type Source, type SourceLine, fence } from '../source.ts';
-import { replaceEnclosed, withoutComments } from './enclosed.ts';
+import { type Marks, replaceEnclosed, withoutComments } from './enclosed.ts';
+
+export const COMMENT: Marks = { opening: /<!--/, closing: /-->/ };
 
 /** The tags that style code. Other words in angle brackets, such as `<pod-name>` and `<none>`, are text. */
 const STYLING_TAG = /<\/?(?:a|b|br|code|em|font|i|ins|kbd|mark|samp|small|span|strong|tt|u|var)(?:\s[^<>]*)?\/?>/gi;
@@ -24,6 +26,6 @@ export const withPreformatted = (source: Source): Source =>
   replaceEnclosed(source, { opening: /<pre\b[^<>]*>/i, closing: /<\/pre>/i }, preformatted);
 
 export function html(source: Source): Source {
-  const visible = withoutComments(withPreformatted(source), { opening: /<!--/, closing: /-->/ });
+  const visible = withoutComments(withPreformatted(source), COMMENT);
   return withoutComments(visible, { opening: /^\s{0,3}<(?:script|style)\b/i, closing: /<\/(?:script|style)>/i });
 }

@@ -10,6 +10,8 @@ const opening = (name: string): string => String.raw`${START}${name}\b[^{}]*?${E
 const closing = (name: string): string => `${START}(?:/ ?|end)${name} ?-?${END}`;
 const marksOf = (name: string): Marks => ({ opening: new RegExp(opening(name)), closing: new RegExp(closing(name)) });
 
+export const TEMPLATE_COMMENT = marksOf('comment');
+
 const CODE_TAB: Marks = { ...marksOf('tab'), opening: new RegExp(opening(String.raw`tab [^{}]*\b(?:code)?lang`)) };
 const TAB_END = new RegExp(closing('tab'));
 /** Jekyll removes these from code too. */
@@ -25,7 +27,7 @@ export function hugoAndJekyll(source: Source, rules: DialectRules): Source {
     ...fence(/lang="?(\w+)/.exec(mark)?.[1] ?? '', lines),
   ]);
 
-  const visible = mapText(withoutComments(withCodeTabs, marksOf('comment')), (text) => text.replace(TAB_END, ''));
+  const visible = mapText(withoutComments(withCodeTabs, TEMPLATE_COMMENT), (text) => text.replace(TAB_END, ''));
   return enclosedTabs(visible, rules, {
     groupStart: new RegExp(String.raw`^\s*${opening('(?:tabs|tabpane)')}`),
     groupEnd: new RegExp(String.raw`^\s*${closing('(?:tabs|tabpane)')}`),

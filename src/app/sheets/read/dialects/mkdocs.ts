@@ -7,6 +7,12 @@ const TAB = /^\s*===([+!]*) +["“](.*)["”]\s*$/;
 const NOTE = /^\s*(?:!!!|\?\?\?\+?) +([\w-]+)(?:[\w -]*"(.*)")?/;
 const DEPTH_MAX = 8;
 
+/** MkDocs would not take `!!! Never delete the volume` for a note, so its words are the author's text. */
+function labelOf({ 0: header, 1: type = '', 2: title, input }: RegExpExecArray, { keepsNoteWords }: DialectRules): string {
+  const isHeader = /^(?: inline(?: end)?)?\s*$/.test(input.slice(header.length));
+  return isHeader || !keepsNoteWords ? (title ?? type) : input.replace(/^[\s!?+]+/, '').trim();
+}
+
 export function mkdocs(source: Source, rules: DialectRules, depth = 0): Source {
   const pieces: Source[] = [];
   let tabs: Tab[] = [];
@@ -28,7 +34,7 @@ export function mkdocs(source: Source, rules: DialectRules, depth = 0): Source {
     }
 
     if (tab) tabs.push({ start, label: tab[2] ?? '', body, isDefault: signs.includes('+') });
-    else pieces.push(note ? [...labelLines(start, note[2] ?? note[1] ?? ''), ...body] : [start]);
+    else pieces.push(note ? [...labelLines(start, labelOf(note, rules)), ...body] : [start]);
   }
   return [...pieces.flat(), ...joinTabs(tabs)];
 }

@@ -4,7 +4,11 @@ import { type Source, type SourceLine, leastIndentOf, shifted } from '../source.
 export interface DialectRules {
   /** Whether the marks for a default tab, for a new group and for MkDocs' blocks count. */
   readonly readsTabOptions: boolean;
+  /** Whether all the words after `!!!` are kept, if they are not a type and a title in quotes. */
+  readonly keepsNoteWords: boolean;
 }
+
+export const CURRENT_DIALECTS: DialectRules = { readsTabOptions: true, keepsNoteWords: true };
 
 export interface Tab {
   /** The line that begins the tab. */

@@ -7,7 +7,7 @@ import { type FittedCommand, fitCommand, withChoices } from '#app/sheets/fit/fit
 import { type Follower, followerOf } from '#app/sheets/followers.ts';
 import { type Place, endsWithPrompt, isExit, listenedPort, placeOf } from '#app/sheets/places.ts';
 import type { Command, Sheet, SheetFile, Step } from '#app/sheets/sheet.ts';
-import { moveAfter, moveBefore, pageAt, startOfChapter } from '#app/sheets/steps.ts';
+import { lastPageOf, moveAfter, moveBefore, pageAt, startOfChapter } from '#app/sheets/steps.ts';
 import { filesDue, folderVersionOf, writeSheetFile } from '#app/sheets/writing.ts';
 import { handKeysBack, isInFrame } from '#app/state/embed.ts';
 import { isSkipping, releasePause } from '#app/state/playback.ts';
@@ -319,7 +319,7 @@ export function previousSheetStop(): Promise<void> {
 
     const first = firstOfPress(open, move.step);
     await takeBack(open, first, move.step.index - first.index + 1);
-    changeSheet({ chapter: first.chapter, next: first.index });
+    changeSheet({ chapter: first.chapter, page: lastPageOf(open.sheet, first.chapter) || undefined, next: first.index });
   });
 }
 

@@ -8,6 +8,8 @@ import styles from './Prose.module.css';
 
 /** Some runs of brackets and stars take the parser quadratic time, so it gets the text in pieces. A longer paragraph is plain text. */
 const PIECE_LENGTH_MAX = 6_000;
+/** The bytes of a picture cost the parser little. */
+const PICTURE_DATA = /data:image\/[\w+]+;base64,[\w+/=]+/g;
 
 const SourceContext = createContext('');
 
@@ -101,7 +103,7 @@ function piecesOf(markdown: string): readonly string[] {
 
 function Piece({ text }: { readonly text: string }): React.JSX.Element {
   const plain = <p className={styles['plain']}>{text}</p>;
-  if (text.length > PIECE_LENGTH_MAX) return plain;
+  if (text.replaceAll(PICTURE_DATA, '').length > PIECE_LENGTH_MAX) return plain;
   return (
     <PanelBoundary name="Markdown" fallback={plain}>
       <SourceContext value={text}>

@@ -114,7 +114,7 @@ function EditNote({ instruction, excerpt }: Edit): React.JSX.Element {
 
 function SheetSlide({ sheet, saved }: OpenSheet): React.ReactNode {
   const { pages = [] } = slideAt(sheet, chapterAt(sheet, saved)) ?? {};
-  const index = pageAt(sheet, saved) ?? 0;
+  const index = pageAt(sheet, saved) ?? pages.length;
   const page = pages[index];
   const isShown = page !== undefined;
   useEffect(() => (isShown ? coverTools(() => putSlideAside(true)) : undefined), [isShown]);

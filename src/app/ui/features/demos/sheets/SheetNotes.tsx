@@ -31,6 +31,9 @@ function Note({ part, next }: { readonly part: SheetChapter['parts'][number]; re
   );
 }
 
+const isInNotes = (part: SheetChapter['parts'][number]): boolean =>
+  part.kind === 'prose' ? part.isNote === true : part.kind === 'unused' && part.reason === 'notes';
+
 function Notes({ sheet, saved }: OpenSheet): React.JSX.Element {
   const text = useRef<HTMLDivElement>(null);
   const shown = shownChapters(sheet);
@@ -38,7 +41,7 @@ function Notes({ sheet, saved }: OpenSheet): React.JSX.Element {
   const chapter = sheet.chapters[index];
   const { notes = '' } = chapter ? slideOf(sheet, chapter) : {};
   // The room sees a slide's text, so its notes take that text's place.
-  const parts = notes !== '' && pageAt(sheet, saved) !== undefined ? [] : (chapter?.parts ?? []);
+  const parts = notes !== '' && pageAt(sheet, saved) !== undefined ? [] : (chapter?.parts.filter((part) => !isInNotes(part)) ?? []);
 
   // The lecturer talks about the last command, and then introduces the next, so the text between them is kept in sight.
   useEffect(() => {

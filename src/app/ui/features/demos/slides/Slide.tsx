@@ -1,5 +1,5 @@
 // One page of a slide, which fills its parent.
-import { type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
+import { type CSSProperties, type ReactNode, type RefObject, useLayoutEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SlidePage } from '#app/sheets/slides/pages.ts';
 import '#app/sheets/texts.ts';
@@ -36,6 +36,22 @@ function useFittedType(text: RefObject<HTMLElement | null>, slide: RefObject<HTM
   }, [text, page, width, height]);
 }
 
+function Backgrounds({ pictures }: { readonly pictures: SlidePage['backgrounds'] }): React.JSX.Element {
+  return (
+    <div className={styles['backgrounds']} data-vertical={pictures.some(({ isVertical }) => isVertical) || undefined}>
+      {pictures.map((picture, index) => {
+        const { background, width, height, source } = picture;
+        const scaling = typeof background === 'number' ? 'share' : (width ?? height) ? 'size' : background;
+        return (
+          <div key={`${index} ${source}`} data-scaling={scaling} style={{ '--picture-share': background } as CSSProperties}>
+            <Picture {...picture} />
+          </div>
+        );
+      })}
+    </div>
+  );
+}
+
 interface SlideProps {
   readonly page: SlidePage;
   /** The page's place in a slide that has several, counted from 1. */
@@ -51,12 +67,21 @@ export function Slide({ page, number = 1, count = 1, coversPage = false, childre
   const { t } = useTranslation('sheets');
   const slide = useRef<HTMLElement>(null);
   const text = useRef<HTMLDivElement>(null);
-  const { heading, pictures, layout } = page;
+  const { heading, pictures, layout, backgrounds, split } = page;
   useFittedType(text, slide, page);
   useRootFlag('data-covered-by-slide', coversPage);
 
   return (
-    <section ref={slide} className={styles['slide']} aria-label={t('slide.name')} data-cover data-testid="lecture-slide">
+    <section
+      ref={slide}
+      className={styles['slide']}
+      aria-label={t('slide.name')}
+      style={{ '--split-share': split?.share } as CSSProperties}
+      data-split={split?.side}
+      data-cover
+      data-testid="lecture-slide"
+    >
+      {backgrounds.length > 0 && <Backgrounds pictures={backgrounds} />}
       <div className={styles['page']} data-layout={layout}>
         {heading !== '' && (
           <h2>
