@@ -44,6 +44,7 @@ export const KUBERNETES_BY_BEHAVIOR: Readonly<Record<BehaviorVersion, Kubernetes
   10: KUBERNETES_1_36,
   11: KUBERNETES_1_36,
   12: KUBERNETES_1_36,
+  13: KUBERNETES_1_36,
 };
 
 export const kubernetesOf = (options: ClusterOptions): KubernetesVersion => KUBERNETES_BY_BEHAVIOR[behaviorOf(options)];

@@ -1,9 +1,9 @@
 // A cluster keeps the behaviour version with which it was made (docs/formats.md). Saved work records it as cluster options.
 
-export const BEHAVIOR_VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12] as const;
+export const BEHAVIOR_VERSIONS = [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13] as const;
 export type BehaviorVersion = (typeof BEHAVIOR_VERSIONS)[number];
 
-export const CURRENT_BEHAVIOR: BehaviorVersion = 12;
+export const CURRENT_BEHAVIOR: BehaviorVersion = 13;
 /** The version of a teacher's lesson file that names none. */
 export const UNNAMED_LESSON_BEHAVIOR: BehaviorVersion = 3;
 
@@ -25,6 +25,7 @@ export const VERSION_OPTIONS: Readonly<Record<BehaviorVersion, Readonly<Record<s
   10: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '10' },
   11: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '11' },
   12: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '12' },
+  13: { ...VERSION_3, 'simulation.strict': 'true', 'simulation.version': '13' },
 };
 
 export const CURRENT_OPTIONS = VERSION_OPTIONS[CURRENT_BEHAVIOR];
