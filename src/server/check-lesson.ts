@@ -13,6 +13,7 @@ import { unprovedAnswers } from '#app/lessons/run/unproved.ts';
 import { hasMarkdownName, hasScenarioName, isScenarioIndex } from '#app/project/markdown.ts';
 import { LANG_USAGE, chosenLanguage } from './cli-language.ts';
 import { hostDriver } from './host-driver.ts';
+import { readTextFile } from './read-text-file.ts';
 import { UsageError } from './users.ts';
 import { CURRENT_BEHAVIOR, behaviorOf } from '#lib/base/compat/versions.ts';
 
@@ -59,7 +60,7 @@ function isSheetPath(path: string): boolean {
   if (hasMarkdownName(path) || existsSync(join(path, 'index.json'))) return true;
 
   const name = basename(path);
-  return hasScenarioName(name) && isScenarioIndex({ name, text: readFileSync(path, 'utf8') });
+  return hasScenarioName(name) && isScenarioIndex({ name, text: readTextFile(path) });
 }
 
 /** Returns the exit code. */

@@ -101,7 +101,7 @@ function findScenarioIndex(path: string): string | undefined {
   const isListedIn = (indexPath: string): boolean => {
     if (!existsSync(indexPath) || statSync(indexPath).size > SHEET_LIMITS.characters) return false;
     const folder = dirname(indexPath);
-    return hasPage({ name: nameIn(folder, indexPath), text: readFileSync(indexPath, 'utf8').trimStart() }, nameIn(folder, path));
+    return hasPage({ name: nameIn(folder, indexPath), text: readSheetText(indexPath) }, nameIn(folder, path));
   };
   return ['.', '..', '../..'].map((up) => join(dirname(path), up, INDEX_NAME)).find(isListedIn);
 }

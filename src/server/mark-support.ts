@@ -4,7 +4,7 @@ import { join, sep } from 'node:path';
 import { setImmediate, setTimeout } from 'node:timers/promises';
 import { Script, createContext } from 'node:vm';
 import { deflateSync, inflateSync } from 'node:zlib';
-import { decodeCharacters } from '#lib/base/decode-text.ts';
+import { decodeNames } from '#lib/base/decode-text.ts';
 import type { Attempt } from '#app/lessons/homework/attempt.ts';
 import type { AttemptStore } from '#app/marking/book.ts';
 import { type ClosableDriver, TIME_LIMIT_S } from '#app/marking/marker.ts';
@@ -20,7 +20,7 @@ export function* walk(location: Buffer, path: string, isSkipped?: (folder: strin
   for (const name of readdirSync(location, 'buffer')) {
     const child = Buffer.concat([location, Buffer.from(sep), name]);
     const kind = lstatSync(child);
-    const text = decodeCharacters(name)?.text ?? '';
+    const text = decodeNames([name])?.[0] ?? '';
     if (kind.isFile() || (kind.isDirectory() && !isSkipped?.(text))) yield* walk(child, join(path, text), isSkipped);
   }
 }

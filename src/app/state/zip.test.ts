@@ -1,3 +1,4 @@
+import { encode } from 'iconv-lite';
 import { expect, test } from 'vitest';
 import { ZIP_FLAGS, type ZipEntry, unicodePathField, writeZip } from '#testing/zip-writer.ts';
 import { filesInZip } from './zip.ts';
@@ -27,6 +28,13 @@ test('reads the names of Chinese Windows, also one that is valid UTF-8 and one w
 
 test('reads the names of Western Windows', async () => {
   expect(await unpack(writeZip([{ name: bytes('M\x81ller/Jos\x82.json'), text: 'a' }]))).toEqual({ 'Müller/José.json': 'a' });
+});
+
+test.each([
+  ['big5', '作業/部署.yaml'],
+  ['cp866', 'Задание/сервис.yaml'],
+])('reads names in %s', async (encoding, name) => {
+  expect(await unpack(writeZip([{ name: Buffer.from(encode(name, encoding)), text: 'a' }]))).toEqual({ [name]: 'a' });
 });
 
 test('reads the streams and unflagged UTF-8 names of macOS', async () => {

@@ -1,5 +1,4 @@
 // The page's only request to another site.
-import { decodeText } from '#lib/base/decode-text.ts';
 
 export const SIZE_MAX_MB = 2;
 export const TIME_MAX_SECONDS = 20;
@@ -28,6 +27,8 @@ async function textOf(response: Response): Promise<string | GetFailure> {
   if (!ok) return { reason: status === 404 ? 'notFound' : 'refused', status };
   const bytes = await readBody(response);
   if (!bytes) return { reason: 'tooLarge' };
+
+  const { decodeText } = await import('#lib/base/decode-text.ts');
   const decoded = decodeText(bytes);
   return typeof decoded === 'string' ? { reason: 'binary' } : decoded.text;
 }
