@@ -35,6 +35,7 @@ const FILES_WITH_OLDER_BEHAVIOR: readonly string[] = [
   'sim/node/kubelet/kill.ts',
   'sim/node/kubelet/objects.ts',
   'sim/node/kubelet/status-manager.ts',
+  'sim/node/kubelet/volume-files.ts',
   'sim/node/kubelet/volumes.ts',
   'sim/node/network/agent.ts',
   'sim/node/network/routes.ts',

@@ -11,10 +11,13 @@ import { olderBareMachine, olderDockerDaemon, olderKubectl } from './lazy-module
 import { clockRandomShell, loopLimitShell, olderShells } from './shell/lazy-modules.ts';
 
 const olderActors = lazyModule(() => import('./actors.ts'));
+/** The topics of the course have version 12, so it does not download the code of the older ones. */
+const version12 = lazyModule(() => import('./kubectl/version-12.ts'));
 
 export function worldOptionsOf(options: Boot['options']): Pick<WorldOptions, 'warmCaches' | 'replace'> {
   const warmCaches = hasRule(options, 'warmCaches');
   if (behaviorOf(options) === CURRENT_BEHAVIOR) return { warmCaches };
+  if (behaviorOf(options) === 12) return { warmCaches, replace: (actor) => version12.get().version12Actor(actor) };
   return { warmCaches, replace: (actor) => olderActors.get().olderActor(actor, options) };
 }
 
@@ -22,6 +25,8 @@ export function worldOptionsOf(options: Boot['options']): Pick<WorldOptions, 'wa
 export function olderModulesOf({ format, options }: WorldConfig, inputs: SavedSession['inputs']): readonly LazyModule[] {
   const version = format === 2 ? behaviorOf(options) : 1;
   if (version === CURRENT_BEHAVIOR) return [];
+  if (version === 12) return [version12];
+
   const usesDocker = inputs.some(({ input }) => input.type === 'kubectl' && (input.program === 'docker' || input.program === 'ssh'));
   return [
     olderActors,

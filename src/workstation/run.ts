@@ -56,8 +56,8 @@ export class Run {
   static readonly readConfig = kubeconfigOf;
   static readonly writeConfig = withWritten;
 
-  /** Set by a subclass in place of the current behaviour. */
-  readonly helmBehavior: HelmBehavior | undefined = undefined;
+  /** The parts of helm that a subclass replaces. */
+  readonly helmBehavior: Partial<HelmBehavior> | undefined = undefined;
   readonly id: number;
   output = EMPTY_OUTPUT;
   /** The kubeconfig that the command wrote. Undefined if the command only read it, to avoid overwriting another command's change. */

@@ -7,6 +7,7 @@ import { STAND_INS, type StandIn, isChartName } from '#workstation/helm/charts/r
 import { NotSimulatedError } from '#workstation/helm/errors.ts';
 import type { FileText } from '#workstation/kubectl/messages.ts';
 import type { Task } from '#workstation/kubectl/program.ts';
+import { VERSION_12_HELM } from './version-12.ts';
 
 const CERTIFICATE_FUNCTIONS =
   'buildCustomCert genCA genCAWithKey genPrivateKey genSelfSignedCert genSelfSignedCertWithKey genSignedCert genSignedCertWithKey';
@@ -38,6 +39,7 @@ function* immediately<T>(result: T): Task<T> {
 }
 
 export const VERSION_6_HELM: HelmBehavior = {
+  ...VERSION_12_HELM,
   standInsFor,
   checkIgnoreFile: () => undefined,
   missingValue: '',

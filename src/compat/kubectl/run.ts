@@ -8,14 +8,15 @@ import { ADMINISTRATOR, serversOf, type User } from '#workstation/kubectl/defaul
 import { KubectlError } from '#workstation/kubectl/errors.ts';
 import type { Task } from '#workstation/kubectl/program.ts';
 import { Run } from '#workstation/run.ts';
-import { Shell } from '#workstation/kubectl/shell.ts';
+import type { Shell } from '#workstation/kubectl/shell.ts';
 import type { ShellHost } from '#sim/linux/host.ts';
 import { VERSION_6_HELM } from './helm.ts';
 import { buildUnchecked } from './kustomization.ts';
 import { LISTS_ONLY, isDefaultFile, readUnchecked, writeToFirstFile } from './kubeconfig.ts';
+import { Version12Run, Version12Shell } from './version-12.ts';
 import { clockRandomShell, olderShells } from '../shell/lazy-modules.ts';
 
-class Version11Shell extends Shell {
+class Version11Shell extends Version12Shell {
   override readonly unstoredKinds = [];
 }
 
@@ -33,7 +34,7 @@ class Version4Shell extends Version6Shell {
   }
 }
 
-class Version11Run extends Run {
+class Version11Run extends Version12Run {
   static override readonly Shell = Version11Shell;
 }
 
@@ -111,5 +112,5 @@ export function runClassOf(options: ClusterOptions): typeof Run {
   if (!hasRule(options, 'recreateSavedObjects')) return Version4Run;
   if (!hasRule(options, 'helmCharts')) return Version6Run;
   if (!hasRule(options, 'fileShapes')) return Version7Run;
-  return hasRule(options, 'bindingFiles') ? Run : Version11Run;
+  return hasRule(options, 'bindingFiles') ? Version12Run : Version11Run;
 }

@@ -33,6 +33,9 @@ function codeAt(bytes: Uint8Array, i: number, length: number): number {
   return code;
 }
 
+/** Whether a text stands for bytes that are not UTF-8. */
+export const hasRawBytes = (text: string): boolean => /[\udc80-\udcff]/u.test(text);
+
 /** The inverse of `textOfBytes`. */
 export function bytesOfText(text: string): Uint8Array {
   // Only a lone surrogate can stand for a byte.

@@ -27,6 +27,7 @@ const SEVENTH = 'f80fc7fa';
 const EIGHTH = 'aeebd697';
 const NINTH = 'd7d1b53c';
 const TENTH = 'f62edf0c';
+const ELEVENTH = 'b13f9349';
 
 const kubectl = (line: string, ...more: readonly string[]): CommandLine => ({ args: [...line.split(' '), ...more], files: [] });
 const apply = (text: string): CommandLine => ({ args: ['apply', '-f', 'file.yaml'], files: [{ name: 'file.yaml', text }] });
@@ -427,6 +428,16 @@ export const RULE_SCENARIOS: Readonly<Record<string, RuleScenario>> = {
         files: [{ name: 'binding.yaml', text: '{apiVersion: v1, kind: Binding, metadata: {name: a}, target: {name: node-1}}' }],
       },
     ],
+  },
+  binaryFiles: {
+    savedBy: ELEVENTH,
+    commands: [
+      { args: ['create', 'configmap', 'logo', '--from-file=logo.png'], files: [{ name: 'logo.png', text: '\udc89PNG' }] },
+      helm('install sum c', { 'templates/a.yaml': configMap('{{ "iVBORw==" | b64dec | sha256sum }}') }),
+      apply('{apiVersion: v1, kind: Secret, metadata: {name: key}, data: {key: iVBORw==}}'),
+      podWithVolume('secret: {secretName: key}'),
+    ],
+    probe: kubectl('exec web -- base64 /data/key'),
   },
   nfsVolumes: {
     savedBy: FOURTH,

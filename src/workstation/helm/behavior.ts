@@ -5,14 +5,16 @@ import type { FileText } from '#workstation/kubectl/messages.ts';
 import type { Task } from '#workstation/kubectl/program.ts';
 import type { Target } from '#workstation/kubectl/resources.ts';
 import type { Shell } from '#workstation/kubectl/shell.ts';
+import type { ArchiveBehavior } from './chart/archive.ts';
 import type { Chart } from './chart/chart.ts';
 import type { StandIn } from './charts/repository.ts';
 
-export interface HelmBehavior {
+export interface HelmBehavior extends ArchiveBehavior {
   /** Returns the versions of a repository's chart, newest first. */
   readonly standInsFor: (name: string) => readonly StandIn[];
   /** Throws HelmError if a chart's .helmignore is invalid. */
   readonly checkIgnoreFile: (files: readonly FileText[]) => void;
+  readonly sha256sum: (text: string) => string;
   /** The text that an action prints for a missing value. */
   readonly missingValue: string;
   readonly certificateFunctions: (random: Prng) => TemplateFunctions;

@@ -1,6 +1,9 @@
 import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import { bytesOfText } from '#lib/base/byte-text.ts';
 import { textOfArchive } from '#lib/base/packed-chart.ts';
+import { packTar } from '#lib/base/tar.ts';
 import { TestCluster } from '#testing/clusters.ts';
 import { runToEnd } from '#workstation/run-to-completion.ts';
 
@@ -183,6 +186,20 @@ test('reads a subchart that helm package has packed', () => {
   expect(output).toContain('# Source: c/charts/lids/templates/lid.yaml');
   expect(output).toContain('colour: red\n  size: small\n  note: from a long path');
   expect(helm('template c', '', { 'charts/lids.tgz': packed.slice(8) })).toContain('error unpacking subchart lids.tgz in c');
+});
+
+test('a template gets the bytes of a binary file, also in a packed subchart', () => {
+  const template = `a: {{ .Files.Get "logo.png" | b64enc }}
+b: {{ .Files.Get "logo.png" | sha256sum | trunc 8 }}
+{{ (.Files.Glob "*.png").AsSecrets }}`;
+  const logo = '\udc89PNG';
+  const expected = 'a: iVBORw==\nb: 0f4636c7\nlogo.png: iVBORw==';
+  expect(helm('template c', template, { 'logo.png': logo })).toContain(expected);
+
+  const subchart = { 'Chart.yaml': 'apiVersion: v2\nname: lids\nversion: 1.0.0', 'templates/a.yaml': template, 'logo.png': logo };
+  const entries = Object.entries(subchart).map(([name, content]) => ({ name: `lids/${name}`, content }));
+  const packed = textOfArchive(gzipSync(bytesOfText(packTar(entries, 0))));
+  expect(helm('template c', '', { 'charts/lids-1.0.0.tgz': packed })).toContain(expected);
 });
 
 test('lint fails a subchart that Chart.yaml does not list', () => {

@@ -26,9 +26,9 @@ function* runLine(args: readonly string[], shell: Shell, settings: HelmSettings,
 }
 
 /** `shell` has the connection that `connectionArguments` describes. */
-export function* helm(args: readonly string[], shell: Shell, settings: HelmSettings, behavior = CURRENT_HELM): Task {
+export function* helm(args: readonly string[], shell: Shell, settings: HelmSettings, older?: Partial<HelmBehavior>): Task {
   try {
-    yield* runLine(args, shell, settings, behavior);
+    yield* runLine(args, shell, settings, { ...CURRENT_HELM, ...older });
   } catch (error) {
     const isUnreachable = error instanceof KubectlError && (error.status?.code ?? 0) === 0;
     if (!(error instanceof HelmError || error instanceof NotSimulatedError || error instanceof KubectlError)) throw error;

@@ -1,4 +1,7 @@
 // A command's environment: its arguments, files, kubeconfig and output.
+import { hasRawBytes } from '#lib/base/byte-text.ts';
+import type { ConfigMap } from '#sim/api/generated/types.ts';
+import { encodeUtf8 } from '#sim/api/utf8.ts';
 import { isHint } from '#sim/api/unsimulated/hints.ts';
 import type { ApiResponse } from '#sim/wire/api.ts';
 import { CONNECTION_REFUSED } from '#sim/apiserver/process.ts';
@@ -110,6 +113,16 @@ export class Shell {
   bodyToCreate(object: JsonObject): JsonObject {
     const { resourceVersion, ...metadata } = (object['metadata'] ?? {}) as JsonObject;
     return resourceVersion ? { ...object, metadata } : object;
+  }
+
+  /** Sorts a ConfigMap's values into its two fields. A value that is not UTF-8 goes to `binaryData`. */
+  configMapFields(values: Readonly<Record<string, string>>): Pick<ConfigMap, 'data' | 'binaryData'> {
+    const texts = Object.entries(values).filter(([, text]) => !hasRawBytes(text));
+    const binaries = Object.entries(values).filter(([, text]) => hasRawBytes(text));
+    return {
+      ...(binaries.length > 0 && { binaryData: Object.fromEntries(binaries.map(([key, text]) => [key, encodeUtf8(text)])) }),
+      ...(texts.length > 0 && { data: Object.fromEntries(texts) }),
+    };
   }
 
   /** Returns the pairs in an env file of a kustomization's generator. */

@@ -155,6 +155,11 @@ export const RULES = {
   serviceNameValues: 12,
   /** kubectl knows no kind Binding, so a file with one binds no pod. */
   bindingFiles: 12,
+  /**
+   * A ConfigMap that kubectl or kustomize makes of a binary file has no binaryData. Bytes that are not UTF-8 become U+FFFD in a mounted
+   * file, in a packed chart and for Helm's sha256sum.
+   */
+  binaryFiles: 13,
 } satisfies Record<string, BehaviorVersion>;
 
 export type Rule = keyof typeof RULES;

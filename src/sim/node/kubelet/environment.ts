@@ -86,8 +86,8 @@ function valuesOf(state: KubeletState, worker: PodWorker, kind: 'ConfigMap' | 'S
 }
 
 /** Returns the decoded data of a ConfigMap or Secret. */
-export function dataOf({ kind, data = {}, binaryData = {} }: Pick<ConfigMap, 'kind' | 'data' | 'binaryData'>): Values {
-  const decoded = (encoded: Values): Values => Object.fromEntries(Object.entries(encoded).map(([key, value]) => [key, decodeUtf8(value)]));
+export function dataOf({ kind, data = {}, binaryData = {} }: Pick<ConfigMap, 'kind' | 'data' | 'binaryData'>, decode = decodeUtf8): Values {
+  const decoded = (encoded: Values): Values => Object.fromEntries(Object.entries(encoded).map(([key, value]) => [key, decode(value)]));
   return (kind as string) === 'Secret' ? decoded(data) : { ...data, ...decoded(binaryData) };
 }
 

@@ -1,5 +1,8 @@
 // A container's volume mounts, and the files that the kubelet writes to volumes: ConfigMaps, Secrets, the downward API and the service
 // account token.
+import { bytesOf } from '#lib/base/base64.ts';
+import { textOfBytes } from '#lib/base/byte-text.ts';
+import { hasRule } from '#lib/base/compat/rules.ts';
 import { NFS_DRIVER } from '#lib/kubernetes/nfs.ts';
 import type {
   ConfigMap,
@@ -14,6 +17,7 @@ import type {
 } from '../../api/generated/types.ts';
 import type { GroupVersionResource } from '../../api/meta.ts';
 import { CONFIG_MAPS, SECRETS } from '../../api/resources.ts';
+import { decodeUtf8 } from '../../api/utf8.ts';
 import type { Context } from '../../kernel/actor.ts';
 import { runtimeId } from '../../wire/actors.ts';
 import { machineFiles } from '../machine/files.ts';
@@ -204,10 +208,12 @@ function filesOf(state: KubeletState, worker: PodWorker, volume: Volume): Volume
   return Object.assign({}, ...parts, ...fields, ...tokens) as VolumeFiles;
 }
 
+const exactText = (base64: string): string => textOfBytes(bytesOf(base64));
+
 function objectFiles(state: KubeletState, { metadata }: Pod, { gvr, name, items, optional }: Reference): VolumeFiles | undefined {
   const object = cachedObject(state, gvr.resource, metadata.namespace ?? '', name);
   if (!object) return optional ? {} : undefined;
-  const data = dataOf(object as ConfigMap);
+  const data = dataOf(object as ConfigMap, hasRule(state.args.options, 'binaryFiles') ? exactText : decodeUtf8);
   return items ? Object.fromEntries(items.filter(({ key }) => data[key] !== undefined).map(({ key, path }) => [path, data[key]])) : data;
 }
 

@@ -48,7 +48,7 @@ function recordOf({ kernel }: ClusterReader, revisions: readonly Revision[]): Re
   const runs = kernel.isRunning(KUBECTL) ? [...(kernel.stateOf(KUBECTL) as KubectlState).runs.values()] : [];
   const deployments = runs
     .filter(({ command: { program, args } }) => program === 'helm' && (args.includes('install') || args.includes('upgrade')))
-    .map(({ command, startUs, helmBehavior = CURRENT_HELM }): Deployment => ({ line: command, startUs, behavior: helmBehavior }));
+    .map(({ command, startUs, helmBehavior }): Deployment => ({ line: command, startUs, behavior: { ...CURRENT_HELM, ...helmBehavior } }));
   return { revisions: revisions.map(({ release }) => release), deployments, kubernetes: kubernetesOf(optionsOf({ kernel })) };
 }
 

@@ -4,6 +4,10 @@ import { bytesOfArchive, isPackedSubchart, textOfArchive } from '#lib/base/packe
 import type { FileText } from '#workstation/kubectl/messages.ts';
 import { HelmError, NotSimulatedError } from '../errors.ts';
 
+export interface ArchiveBehavior {
+  readonly textOfPackedFile: (bytes: Uint8Array) => string;
+}
+
 const BLOCK_BYTES = 512;
 const MAX_UNPACKED_MB = 16;
 
@@ -31,7 +35,7 @@ function headerField(header: Uint8Array, field: keyof typeof FIELDS): string {
 }
 
 /** Returns the files relative to the archive's one folder. Throws HelmError and NotSimulatedError. */
-export function unpackChart(text: string): readonly FileText[] {
+export function unpackChart(text: string, { textOfPackedFile }: ArchiveBehavior): readonly FileText[] {
   const tar = decompress(bytesOfArchive(text));
   const files: FileText[] = [];
   // A long path is the content of an entry of its own, which comes before the file's.
@@ -54,7 +58,8 @@ export function unpackChart(text: string): readonly FileText[] {
     const path = longPath ?? [headerField(header, 'prefix'), headerField(header, 'name')].filter(Boolean).join('/');
     const name = path.replace(/^(?:\.\/)?[^/]+\//, '');
     longPath = undefined;
-    if (type === '0' || type === '') files.push({ name, text: isPackedSubchart(name) ? textOfArchive(content) : strFromU8(content) });
+    if (type === '0' || type === '')
+      files.push({ name, text: isPackedSubchart(name) ? textOfArchive(content) : textOfPackedFile(content) });
   }
   return files;
 }

@@ -5,7 +5,7 @@ import type { ValueMap } from '#lib/go/template/data.ts';
 import type { FileText } from '#workstation/kubectl/messages.ts';
 import { HelmError, inPath } from '../errors.ts';
 import { readValues } from '../values/sources.ts';
-import { unpackChart } from './archive.ts';
+import { type ArchiveBehavior, unpackChart } from './archive.ts';
 import { withoutIgnored } from './ignore.ts';
 import { readMetadata, validateMetadata } from './metadata.ts';
 import type { Metadata } from './metadata.ts';
@@ -40,7 +40,7 @@ export function filesBelow(files: readonly FileText[], folder: string): readonly
 const inOrder = (files: readonly FileText[]): readonly FileText[] =>
   files.map(({ name, text }) => ({ name, text: text.replace(/^\ufeff/, '') })).sort(by(({ name }) => name));
 
-function loadSubcharts(files: readonly FileText[], parent: string, parentFolder: string): readonly Chart[] {
+function loadSubcharts(files: readonly FileText[], parent: string, parentFolder: string, behavior: ArchiveBehavior): readonly Chart[] {
   const below = filesBelow(files, 'charts').filter(({ name }) => !/^[_.]/.test(name));
   const entries = groupBy(
     below.filter(({ name }) => name.includes('/') || name.endsWith('.tgz')),
@@ -49,7 +49,8 @@ function loadSubcharts(files: readonly FileText[], parent: string, parentFolder:
   return [...entries].map(([entry, own]) => {
     try {
       const archive = textOf(own, entry);
-      return loadFiles(archive === undefined ? filesBelow(own, entry) : inOrder(unpackChart(archive)), `${parentFolder}charts/${entry}/`);
+      const inner = archive === undefined ? filesBelow(own, entry) : inOrder(unpackChart(archive, behavior));
+      return loadFiles(inner, behavior, `${parentFolder}charts/${entry}/`);
     } catch (error) {
       throw error instanceof HelmError
         ? new HelmError(`error unpacking subchart ${entry} in ${parent}: ${error.message}`, { problem: error.problem })
@@ -58,7 +59,7 @@ function loadSubcharts(files: readonly FileText[], parent: string, parentFolder:
   });
 }
 
-function loadFiles(files: readonly FileText[], folder = ''): Chart {
+function loadFiles(files: readonly FileText[], behavior: ArchiveBehavior, folder = ''): Chart {
   const text = textOf(files, CHART_FILE);
   if (text === undefined) throw new HelmError('Chart.yaml file is missing');
 
@@ -77,14 +78,14 @@ function loadFiles(files: readonly FileText[], folder = ''): Chart {
     values,
     templates: files.filter(({ name }) => name.startsWith('templates/')),
     files: files.filter(({ name }) => !RESERVED.has(name) && !/^(?:templates|charts)\//.test(name)),
-    subcharts: loadSubcharts(files, metadata.name, folder),
+    subcharts: loadSubcharts(files, metadata.name, folder, behavior),
     hasSchema: textOf(files, SCHEMA_FILE) !== undefined,
   };
 }
 
 /** Throws HelmError, whose place is below the chart's `path`. */
-export function loadChart(files: readonly FileText[], path = ''): Chart {
-  return inPath(path, () => loadFiles(inOrder(withoutIgnored(files))));
+export function loadChart(files: readonly FileText[], behavior: ArchiveBehavior, path = ''): Chart {
+  return inPath(path, () => loadFiles(inOrder(withoutIgnored(files)), behavior));
 }
 
 export const withSubcharts = (chart: Chart): readonly Chart[] => [chart, ...chart.subcharts.flatMap(withSubcharts)];

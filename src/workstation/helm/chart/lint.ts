@@ -134,7 +134,7 @@ export function lintChart(invocation: Invocation, path: string, files: readonly 
   ];
   const chart = tried(() => {
     invocation.behavior.checkIgnoreFile(files);
-    return loadChart(files);
+    return loadChart(files, invocation.behavior);
   });
   if (chart instanceof HelmError)
     return [

@@ -43,7 +43,7 @@ export function openChart(invocation: Invocation, reference: string): { readonly
   const { flags, shell } = invocation;
   const { files, isStandIn } = locateChart(invocation, reference);
   const values = userValues(flags, shell.files);
-  const chart = loadChart(files, reference);
+  const chart = loadChart(files, invocation.behavior, reference);
   if (chart.metadata.type === 'library') throw new HelmError('library charts are not installable');
 
   const missing = missingDependencies(chart);

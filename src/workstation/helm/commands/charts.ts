@@ -73,7 +73,7 @@ export const showChart: HelmCommand = {
   notSimulated: REPOSITORY_ACCESS_FLAGS,
   run(invocation) {
     const { files } = locateChart(invocation, invocation.words[0] ?? '');
-    invocation.shell.print(goYaml(loadChart(files).metadata));
+    invocation.shell.print(goYaml(loadChart(files, invocation.behavior).metadata));
   },
 };
 
@@ -85,7 +85,7 @@ export const showValues: HelmCommand = {
   notSimulated: `${REPOSITORY_ACCESS_FLAGS} jsonpath`,
   run(invocation) {
     const { files } = locateChart(invocation, invocation.words[0] ?? '');
-    loadChart(files);
+    loadChart(files, invocation.behavior);
     const text = textOf(files, VALUES_FILE);
     if (text !== undefined) invocation.shell.print(text);
   },

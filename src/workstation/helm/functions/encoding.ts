@@ -1,9 +1,9 @@
 // Template functions that encode, decode and hash.
 import { sha1 } from '@noble/hashes/legacy.js';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { decodeBytes } from '#lib/base/base64.ts';
 import { bytesOfText } from '#lib/base/byte-text.ts';
-import { sha256Hex } from '#lib/base/sha256.ts';
 import { parseGoJson, plainJson } from '#lib/go/json.ts';
 import { isList, isMap } from '#lib/go/template/data.ts';
 import type { TemplateFunction, TemplateFunctions, Value } from '#lib/go/template/data.ts';
@@ -42,6 +42,8 @@ function decodeBase64(text: string): string {
   return outcome.ok ? fromBase64(outcome.text) : `illegal base64 data at input byte ${outcome.offset}`;
 }
 
+export const sha256sum = (text: string): string => bytesToHex(sha256(bytesOfText(text)));
+
 export const ENCODING_FUNCTIONS: TemplateFunctions = {
   toYaml: fixed(['any'], toYaml),
   toJson: fixed(['any'], (value) => toJsonText(value)),
@@ -54,5 +56,4 @@ export const ENCODING_FUNCTIONS: TemplateFunctions = {
   b64enc: fixed(['string'], toBase64),
   b64dec: fixed(['string'], decodeBase64),
   sha1sum: fixed(['string'], (text) => bytesToHex(sha1(bytesOfText(text)))),
-  sha256sum: fixed(['string'], sha256Hex),
 };

@@ -24,7 +24,7 @@ export interface ValueTracer extends Tracer {
 }
 
 export interface Surroundings {
-  readonly behavior: Pick<HelmBehavior, 'missingValue' | 'certificateFunctions'>;
+  readonly behavior: Pick<HelmBehavior, 'missingValue' | 'certificateFunctions' | 'sha256sum'>;
   readonly cluster: ClusterFacts;
   readonly unixUs: number;
   readonly random: Prng;
@@ -49,13 +49,14 @@ export class Engine {
 
   constructor(surroundings: Surroundings) {
     const { budget } = this;
-    const { missingValue, certificateFunctions } = surroundings.behavior;
+    const { missingValue, certificateFunctions, sha256sum } = surroundings.behavior;
     const random = surroundings.random.clone();
     const own = {
       ...this.chartFunctions(surroundings),
       ...clockFunctions(surroundings.unixUs),
       ...randomFunctions(random),
       ...certificateFunctions(random),
+      sha256sum: fixed(['string'], sha256sum),
     };
     this.dialect = {
       functions: helmFunctions(own, budget),

@@ -64,7 +64,7 @@ export function readOrder({ args, files }: CommandLine, behavior: HelmBehavior, 
   return {
     name: words[0] ?? '',
     reference,
-    chart: loadChart(isOwn ? own : (standIn?.files ?? []), path),
+    chart: loadChart(isOwn ? own : (standIn?.files ?? []), behavior, path),
     folder: isOwn ? `${path}/`.replace(/^\.\/$/, '') : undefined,
     files,
     values,

@@ -50,12 +50,15 @@ function dataOf(shell: Shell, directory: string, { name = '', literals = [], fil
   return data;
 }
 
-function buildResource(kind: Kind, data: Data, generator: Generator, shared: GeneratorOptions = {}): Resource {
+function secretFields(values: Data): JsonObject {
+  const entries = Object.entries(values).map(([key, text]) => [key, encodeBytes(bytesOfText(text))] as const);
+  return entries.length > 0 ? { data: Object.fromEntries(entries) } : {};
+}
+
+function buildResource(kind: Kind, fields: JsonObject, generator: Generator, shared: GeneratorOptions = {}): Resource {
   const options = { ...shared, ...generator.options };
   const labels = { ...shared.labels, ...generator.options?.labels };
   const annotations = { ...shared.annotations, ...generator.options?.annotations };
-  const shown =
-    kind === 'Secret' ? Object.fromEntries(Object.entries(data).map(([key, text]) => [key, encodeBytes(bytesOfText(text))])) : data;
   const object: JsonObject = {
     apiVersion: 'v1',
     kind,
@@ -65,7 +68,7 @@ function buildResource(kind: Kind, data: Data, generator: Generator, shared: Gen
       ...(Object.keys(labels).length > 0 && { labels }),
       ...(Object.keys(annotations).length > 0 && { annotations }),
     },
-    ...(Object.keys(shown).length > 0 && { data: shown }),
+    ...fields,
     ...(kind === 'Secret' && { type: generator.type ?? 'Opaque' }),
     ...(options.immutable && { immutable: true }),
   };
@@ -82,7 +85,8 @@ export function generate(
   const { configMapGenerator = [], secretGenerator = [], generatorOptions } = kustomization;
   const all = [...resources];
   const make = (kind: Kind, generator: Generator): void => {
-    const made = buildResource(kind, dataOf(shell, directory, generator), generator, generatorOptions);
+    const values = dataOf(shell, directory, generator);
+    const made = buildResource(kind, kind === 'Secret' ? secretFields(values) : shell.configMapFields(values), generator, generatorOptions);
     const at = all.findIndex((each) => kindOf(each) === kind && each.names.includes(generator.name ?? ''));
     const old = all[at];
     const { behavior = 'create' } = generator;
@@ -94,8 +98,12 @@ export function generate(
       throw new KubectlError(`merging from generator: id ${missing} does not exist; cannot merge or replace`);
     }
     if (behavior === 'create') throw new KubectlError(`merging from generator: id ${id} exists; behavior must be merge or replace`);
-    const data = { ...(behavior === 'merge' ? (old.object['data'] as Data) : {}), ...(made.object['data'] as Data) };
-    all[at] = { ...old, object: { ...made.object, metadata: { ...(made.object['metadata'] as object), ...metaOf(old) }, data } };
+
+    const merged = (field: string): Data => ({ ...(behavior === 'merge' && (old.object[field] as Data)), ...(made.object[field] as Data) });
+    const binaryData = merged('binaryData');
+    const hasBinaryData = Object.keys(binaryData).length > 0;
+    const fields = { data: merged('data'), ...(hasBinaryData && { binaryData }) };
+    all[at] = { ...old, object: { ...made.object, metadata: { ...(made.object['metadata'] as object), ...metaOf(old) }, ...fields } };
   };
   for (const generator of configMapGenerator) make('ConfigMap', generator);
   for (const generator of secretGenerator) make('Secret', generator);

@@ -18,12 +18,12 @@ export const configMap: Generator = {
   flags: DATA_FLAGS,
   refused: 'failed to create configmap:',
   make(name, shell) {
-    const data = dataOf('ConfigMap', name, shell);
+    const fields = shell.configMapFields(dataOf('ConfigMap', name, shell));
     return {
       apiVersion: 'v1',
-      ...(Object.keys(data).length > 0 && { data }),
+      ...fields,
       kind: 'ConfigMap',
-      metadata: { name: hashedName(shell, name, { kind: 'ConfigMap', data }) },
+      metadata: { name: hashedName(shell, name, { kind: 'ConfigMap', data: {}, ...fields }) },
     };
   },
 };

@@ -1,0 +1,32 @@
+// kubectl and helm in version 12, on which the runs of all older versions build.
+import { utf8Text } from '#lib/base/byte-text.ts';
+import { sha256Hex } from '#lib/base/sha256.ts';
+import type { Actor } from '#sim/kernel/actor.ts';
+import type { KubectlState } from '#workstation/actor.ts';
+import { Shell } from '#workstation/kubectl/shell.ts';
+import { Run } from '#workstation/run.ts';
+
+export class Version12Shell extends Shell {
+  /** Bytes stay in `data`. */
+  override configMapFields(data: Readonly<Record<string, string>>): ReturnType<Shell['configMapFields']> {
+    return Object.keys(data).length > 0 ? { data } : {};
+  }
+}
+
+/** A byte that is not UTF-8 becomes U+FFFD. */
+export const VERSION_12_HELM = { textOfPackedFile: utf8Text, sha256sum: sha256Hex };
+
+export class Version12Run extends Run {
+  static override readonly Shell = Version12Shell;
+  override readonly helmBehavior: Run['helmBehavior'] = VERSION_12_HELM;
+}
+
+const runClass: KubectlState['runClass'] = () => Version12Run;
+
+export function version12Actor(actor: Actor): Actor {
+  if (actor.kind !== 'kubectl') return actor;
+
+  const kubectl = actor as Actor<KubectlState>;
+  const older: Actor<KubectlState> = { ...kubectl, init: (id, args) => ({ ...kubectl.init(id, args), runClass }) };
+  return older;
+}
