@@ -1,6 +1,7 @@
 // Runs one command of the page's helm against a new cluster, on files from disk: npm run -s helm -- ARGS…
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { bytesOfText } from '#lib/base/byte-text.ts';
 import { NOTES_OPTIONS } from '#lib/kubernetes/simulation-notes.ts';
 import { helmFiles } from '#lib/shell/programs/helm-line.ts';
 import { behaviorOptions } from './behavior-version.ts';
@@ -22,9 +23,9 @@ function main(args: readonly string[]): void {
   for (const { name, text } of written) {
     const isFolder = name.endsWith('/');
     mkdirSync(isFolder ? name : dirname(name), { recursive: true });
-    if (!isFolder) writeFileSync(name, text);
+    if (!isFolder) writeFileSync(name, bytesOfText(text));
   }
-  process.stdout.write(stdout);
+  process.stdout.write(bytesOfText(stdout));
   process.stderr.write(stderr);
   process.exitCode = exitCode;
 }

@@ -2,11 +2,12 @@
 // npm run -s kubectl -- [--state FILE] [--kubeconfig FILE] [--token TOKEN=NAME[=GROUP,…[=UID]]]… ARGS…
 // With --stdio-json instead of ARGS, it reads one command per line as {args, stdin?, files?, now?, reset?} and writes {stdout, stderr,
 // exitCode}. Cluster state persists between commands until `reset`.
-import { readdirSync, statSync } from 'node:fs';
+import { readFileSync, readdirSync, statSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { createInterface } from 'node:readline';
 import { parseArgs } from 'node:util';
 import { parse } from 'yaml';
+import { bytesOfText, textOfBytes } from '#lib/base/byte-text.ts';
 import { configOf } from '#workstation/kubectl/config.ts';
 import { commandName, readFlagFile, reportError } from './cli-errors.ts';
 import { adviceOnFile } from './file-advice.ts';
@@ -18,8 +19,12 @@ import { readTextFile } from './read-text-file.ts';
 import { behaviorOptions } from './behavior-version.ts';
 import { NOTES_OPTIONS } from '#lib/kubernetes/simulation-notes.ts';
 
-const FILE_FLAG = /^(?:-f|--(?:filename|from-file|from-env-file|patch-file|cert|key))(?:=?(.*))$/;
+const TEXT_FLAG = /^--(?:from-env-file|patch-file|cert|key)(?:=?(.*))$/;
+const BYTES_FLAG = /^--from-file(?:=?(.*))$/;
 const MANIFEST_FLAG = /^(?:-f|--filename)(?:=?(.*))$/;
+
+type Reader = (path: string) => string;
+const readBytes: Reader = (path) => textOfBytes(readFileSync(path));
 
 function valuesOf(args: readonly string[], flag: RegExp): readonly string[] {
   return args.flatMap((arg, i) => {
@@ -29,22 +34,22 @@ function valuesOf(args: readonly string[], flag: RegExp): readonly string[] {
 }
 
 /** Reads the files and directories that the arguments name. kubectl itself reports the missing ones. */
-function filesOf(args: readonly string[], flag: RegExp): Readonly<Record<string, string>> {
+function filesOf(args: readonly string[], flag: RegExp, read: Reader): Readonly<Record<string, string>> {
   const named = valuesOf(args, flag);
   const isDeep = args.includes('-R') || args.includes('--recursive');
   // `--from-file` may name the key before the file.
-  return Object.fromEntries(named.flatMap((name) => filesAt(name.replace(/^[^=/]*=/, ''), isDeep)));
+  return Object.fromEntries(named.flatMap((name) => filesAt(name.replace(/^[^=/]*=/, ''), isDeep, read)));
 }
 
-function filesAt(path: string, isDeep: boolean): readonly (readonly [string, string])[] {
+function filesAt(path: string, isDeep: boolean, read: Reader): readonly (readonly [string, string])[] {
   const found = path === '' || path === '-' ? undefined : statSync(path, { throwIfNoEntry: false });
-  if (!found?.isDirectory()) return found ? [[path, readTextFile(path)]] : [];
+  if (!found?.isDirectory()) return found ? [[path, read(path)]] : [];
   const files = readdirSync(path, { recursive: isDeep, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
   // A command's virtual file system has only relative paths, and separates them with slashes on Windows too.
   const virtualPathOf = (file: string): string => posix.join(path, ...relative(path, file).split(sep)).replace(/^\//, '');
-  return files.map((file) => [virtualPathOf(file), readTextFile(file)]);
+  return files.map((file) => [virtualPathOf(file), read(file)]);
 }
 
 async function answerLines(cluster: KubectlCluster): Promise<void> {
@@ -55,10 +60,14 @@ async function answerLines(cluster: KubectlCluster): Promise<void> {
 
 function runOnce(cluster: KubectlCluster, args: readonly string[]): void {
   const stdin = args.includes('-') ? readTextFile(0) : '';
-  const { stdout, stderr, exitCode } = cluster.run({ args, stdin, files: filesOf(args, FILE_FLAG) });
-  process.stdout.write(stdout);
+  const named = filesOf(args, MANIFEST_FLAG, readTextFile);
+  const files = { ...named, ...filesOf(args, TEXT_FLAG, readTextFile), ...filesOf(args, BYTES_FLAG, readBytes) };
+
+  const { stdout, stderr, exitCode } = cluster.run({ args, stdin, files });
+  process.stdout.write(bytesOfText(stdout));
   process.stderr.write(stderr);
-  const manifests = { ...filesOf(args, MANIFEST_FLAG), ...(valuesOf(args, MANIFEST_FLAG).includes('-') && { STDIN: stdin }) };
+
+  const manifests = { ...named, ...(valuesOf(args, MANIFEST_FLAG).includes('-') && { STDIN: stdin }) };
   for (const [name, text] of Object.entries(manifests))
     if (/\.ya?ml$|^STDIN$/.test(name) || args.includes(name)) process.stderr.write(adviceOnFile(name, text));
   process.exitCode = exitCode;
