@@ -164,6 +164,15 @@ test('files come in, go out, and survive a second tab', async ({ page, context }
     });
   });
 
+  await test.step('a binary file keeps its bytes through the editor and a reload', async () => {
+    const buffer = Buffer.from(Array.from({ length: 256 }, (_, index) => index));
+    await pick(page, 'open-files', { name: 'store.jks', mimeType: 'application/octet-stream', buffer });
+    await expect(page.getByText('store.jks is a binary file of 256 bytes')).toBeVisible();
+    await page.reload();
+    await expect(page.getByText('store.jks is a binary file of 256 bytes')).toBeVisible();
+    expect((await downloaded(page, () => fileMenu(page, 'download-file'))).buffer).toEqual(buffer);
+  });
+
   await test.step('confirming a candidate runs no command', async () => {
     await page.getByTestId('terminal-toggle').click();
     await page.getByTestId('terminal-input').fill('echo 你好');

@@ -1,4 +1,5 @@
 // Tells a project's manifests from the files of other tools.
+import { isBinaryFile } from '#lib/base/binary-file.ts';
 import { fileTypeOf } from '#lib/base/file-type.ts';
 import { SCHEDULER_CONFIG_GROUP, hasNodeOutput, hasSchedulingFailure, isConfigGroup } from '#lib/kubernetes/pasted-output.ts';
 import type { FileText } from '#protocol/index.ts';
@@ -103,6 +104,8 @@ export function roleOf({ name, text: whole }: FileText, files: readonly Pick<Fil
   if (isKustomization(name)) return 'kustomization';
 
   const text = whole.slice(0, SAMPLE_LENGTH);
+  if (isBinaryFile({ name, text })) return 'other';
+
   const isInProject = projectOf(name) !== undefined;
   const isInTemplates = /(?:^|\/)templates\//.test(name) && text.includes('{{') && chartOf(name, files) !== undefined;
   if (isInTemplates) return 'helmTemplate';

@@ -93,6 +93,10 @@ export default {
     session_one: 'The cluster was added to My clusters.',
     session_other: '{{count}} clusters were added to My clusters.',
     guessed: '{{name}} was read as {{encoding}}. If it looks wrong, save it as UTF-8.',
+    binary_one:
+      '{{name}} is a binary file of {{count}} byte. It cannot be edited here, but commands can read it, for example with --from-file.',
+    binary_other:
+      '{{name}} is a binary file of {{count}} bytes. It cannot be edited here, but commands can read it, for example with --from-file.',
     skipped_one: 'Skipped {{count}} other file.',
     skipped_other: 'Skipped {{count}} other files, such as pictures and source code.',
     nothing: 'There are no manifests in this folder. Open one that has .yaml, .yml or .json files.',
@@ -102,6 +106,7 @@ export default {
     moreRefused_other: '{{count}} more files were not opened.',
     refused: {
       binary: '{{name}} is not a text file. Save it as plain text in UTF-8.',
+      binaryTooLarge: '{{name}} is a binary file of more than 1 MB, which no ConfigMap or Secret can hold.',
       richText: '{{name}} is rich text (RTF). Save it as plain text.',
       archive: '{{name}} is an archive. Unpack it, then open the folder.',
       otherArchive: '{{name}} is no ZIP archive, but RAR or another format. Unpack it, then open the folder.',

@@ -4,7 +4,7 @@ import { folderOf, projectOf } from '../paths.ts';
 import { hasManifestName, isYaml, roleOf } from '../roles.ts';
 import { baseName } from '#lib/shell/paths.ts';
 import { type Listing, MAX_ENTRIES, isClutter, listFiles } from './list-files.ts';
-import { MAX_TOTAL_MB, type ReadFiles, readFiles } from './read-files.ts';
+import { MAX_TOTAL_MB, type ReadFiles, readFile, readFiles } from './read-files.ts';
 import { readText } from '#app/state/read-text.ts';
 import type { PackedFile } from '#app/state/zip.ts';
 import { isGuide } from '../plan/guides.ts';
@@ -52,11 +52,8 @@ async function readGuides(listed: readonly PackedFile[], opened: readonly FileTe
 
   const texts: FileText[] = [];
   for (const file of guides.toSorted((a, b) => a.path.length - b.path.length).slice(0, GUIDES_MAX)) {
-    const blob = await file.read().catch(() => undefined);
-    const decoded = blob && (await readText(blob, GUIDE_BYTES_MAX));
-    if (typeof decoded === 'object') texts.push({ name: file.path, text: decoded.text });
-    // PowerShell's `>>` appends UTF-16 to a README in UTF-8.
-    if (blob && decoded === 'binary') texts.push({ name: file.path, text: (await blob.text()).replaceAll('\0', '') });
+    const contents = await readFile(file);
+    if (typeof contents === 'object' && 'text' in contents) texts.push({ name: file.path, text: contents.text });
   }
   return texts;
 }
@@ -73,7 +70,8 @@ const hasDeployable = ({ files }: ReadFiles): boolean => files.some((file) => is
 /** Whether a YAML file that is too large to open is only data, such as a database's fixtures. */
 async function isLargeData(file: PackedFile | undefined): Promise<boolean> {
   const blob = file && file.size <= MAX_TOTAL_MB * MB ? await file.read().catch(() => undefined) : undefined;
-  return blob !== undefined && !(await blob.slice(0, MB).text()).replaceAll('\0', '').includes('apiVersion');
+  const decoded = blob && (await readText(blob, MAX_TOTAL_MB * MB));
+  return typeof decoded === 'object' && !decoded.text.slice(0, MB).includes('apiVersion');
 }
 
 async function readWithGuides(listing: Listing): Promise<ReadFiles | 'tooManyFiles'> {

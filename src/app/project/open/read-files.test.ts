@@ -1,6 +1,8 @@
 import { zipSync } from 'fflate';
+import { encode } from 'iconv-lite';
 import { describe, expect, test } from 'vitest';
 import { configOf } from '#app/state/config.ts';
+import { bytesOfText } from '#lib/base/byte-text.ts';
 import { decodeText } from '#lib/base/decode-text.ts';
 import { type PickedFile, listFiles } from './list-files.ts';
 import { MAX_FILES, MAX_FILE_MB, MAX_TOTAL_MB, type ReadFiles, readFiles } from './read-files.ts';
@@ -45,10 +47,29 @@ describe('decoding', () => {
   });
 
   test.each(['a: héllo', 'a: größe', 'a: éléphant', 'a: café\n', 'a: configuração'])('reads %j in Windows-1252', (text) => {
-    expect(decodeText(latin1(text))).toEqual({ text, guessed: 'Windows-1252' });
+    // Windows-1250 has `é` in the same place.
+    expect(decodeText(latin1(text))).toEqual({ text, guessed: expect.stringMatching(/^Windows-125[02]$/) });
   });
 
-  test.each(['', 'a', 'color: "\u001B[31m"\n'])('reads %j as it is', (text) => {
+  test.each([
+    ['GBK', '欢迎光临图书馆，今天照常开放'],
+    ['Big5', '歡迎光臨圖書館，今天照常開放'],
+    ['Shift JIS', '図書館へようこそ。今日も開いています'],
+    ['EUC-KR', '도서관에 오신 것을 환영합니다'],
+    ['Windows-1251', 'Добро пожаловать в нашу библиотеку'],
+    ['Windows-1250', 'Witamy w bibliotece, życzymy miłego dnia'],
+    ['Windows-1252', 'Schöne Grüße aus der Bücherei'],
+  ])('reads a manifest in %s', (guessed, greeting) => {
+    const text = `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: site\ndata:\n  greeting: ${greeting}\n`;
+    expect(decodeText(encode(text, guessed))).toEqual({ text, guessed });
+  });
+
+  test('reads UTF-8 that follows much ASCII', () => {
+    const text = `${'a: b\n'.repeat(60_000)}${TEXT}`;
+    expect(decodeText(Buffer.from(text))).toEqual({ text });
+  });
+
+  test.each(['', 'a', 'a: +AGE-\n', `${TEXT}color: "\u001B[31m"\n`])('reads %j as it is', (text) => {
     expect(decodeText(Buffer.from(text))).toEqual({ text });
   });
 
@@ -75,7 +96,7 @@ async function namesOpened(files: readonly PickedFile[]): Promise<readonly strin
 const MANIFEST = 'apiVersion: v1\nkind: Service\n';
 
 test('opens the configuration files in a folder, and any individually picked file', async () => {
-  const paths = ['app/web.yaml', 'app/base/db.YML', 'app/logo.png', 'app/.git/a.yaml', 'app/node_modules/a/package.json', 'Makefile'];
+  const paths = ['app/web.yaml', 'app/base/db.YML', 'app/tour.mp4', 'app/.git/a.yaml', 'app/node_modules/a/package.json', 'Makefile'];
   const read = await open(paths.map((path) => picked(path)));
   expect(read).toMatchObject({ files: [{ name: 'Makefile' }, { name: 'app/base/db.YML' }, { name: 'app/web.yaml' }], skipped: 1 });
 });
@@ -90,6 +111,44 @@ test('reports why a file is rejected, and opens the others', async () => {
   ]);
   const refused = ['tooLarge', 'binary', 'richText', 'archive'].map((reason) => ({ reason }));
   expect(read).toMatchObject({ refused, files: [{ name: 'e.yaml', text: 'a: b\n' }] });
+});
+
+describe('a binary file', () => {
+  const BYTES = Uint8Array.from({ length: 256 }, (_, index) => (index * 7) % 256);
+  /** A key that is also text in GBK, with a Windows line end. */
+  const KEY = Uint8Array.of(0xd7, 0xf7, 0xd2, 0xb5, 0x0d, 0x0a);
+
+  test.each([
+    ['keystore.jks', BYTES],
+    ['GeoLite.mmdb', BYTES],
+    ['aes.key', KEY],
+    ['shop/tls/keystore.p12', BYTES],
+    ['shop/web/logo.png', BYTES],
+    ['shop/secrets/session-key', BYTES],
+    ['shop/k8s/plugins.zip', BYTES],
+    ['shop/chart/files/font.woff2', BYTES],
+  ])('keeps its bytes as %s', async (path, bytes) => {
+    const read = await open([
+      picked('shop/k8s/kustomization.yaml', 'configMapGenerator:\n- name: a\n  files: [plugins.zip]\n'),
+      picked('shop/chart/Chart.yaml'),
+      picked(path, bytes),
+    ]);
+    const file = read === 'tooMany' ? undefined : read.files.find(({ name }) => name === path);
+    expect(bytesOfText(file?.text ?? '')).toEqual(bytes);
+  });
+
+  test('is refused if it is a document, or too large for a Secret', async () => {
+    const read = await open([picked('a.docx', BYTES), picked('b.png', new Uint8Array(2 ** 20 + 1))]);
+    expect(read).toMatchObject({ files: [], refused: [{ reason: 'binary' }, { reason: 'binaryTooLarge' }] });
+  });
+
+  test('does not crowd a project, and pictures alone are none', async () => {
+    const pictures = Array.from({ length: 50 }, (_, index) => picked(`shop/img/${index}.png`, BYTES));
+    const names = await namesOpened([picked('shop/web.yaml', MANIFEST), ...pictures, picked('shop/z/z/store.jks', BYTES)]);
+    expect(names).toHaveLength(21);
+    expect(names).toContain('shop/z/z/store.jks');
+    expect(await namesOpened(pictures)).toEqual([]);
+  });
 });
 
 test('rejects too many files at once', async () => {
@@ -166,7 +225,10 @@ describe('a session file', () => {
   const session = { version: config.format ?? 1, config, inputs: [], position: 5, nowUs: 9 } as const;
   const contents: SessionFile = {
     clusters: [{ name: '作业', lesson: { id: 'first-pod', task: 2 }, session }],
-    files: [{ name: 'a', text: TEXT }],
+    files: [
+      { name: 'a', text: TEXT },
+      { name: 'b.jks', text: '\udcfe\udced\0\r\n' },
+    ],
   };
   const text = formatSessionFile(contents);
 

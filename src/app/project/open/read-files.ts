@@ -1,4 +1,6 @@
 // Reads the files that the user picked or dropped, within the limits that docs/en/student/what-is-simulated.md states.
+import { hasKeyName } from '#lib/base/binary-file.ts';
+import { textOfBytes } from '#lib/base/byte-text.ts';
 import type { DecodedText } from '#lib/base/decode-text.ts';
 import { fileTypeOf } from '#lib/base/file-type.ts';
 import { groupBy } from '#lib/base/group-by.ts';
@@ -11,6 +13,7 @@ import { type FileKind, fileKindOf, isSkipped } from '../images/file-kinds.ts';
 import { isMarker } from '../images/frameworks.ts';
 import { readsAddressVariables } from '../images/variables.ts';
 import { baseName } from '#lib/shell/paths.ts';
+import { hasPictureName } from '../markdown.ts';
 import { filesOfDockerfile, pathsInKustomization } from '../references.ts';
 import { chartOf, isKustomization, isYaml, roleOf } from '../roles.ts';
 import { type Listing, isClutter } from './list-files.ts';
@@ -29,18 +32,33 @@ const MAX_SEARCHED = 3_000;
 /** A larger file is not worth the browser's storage, unless another file names it. */
 const MAX_OPTIONAL_BYTES = 256 * 1024;
 
+/** A ConfigMap or a Secret holds no more. */
+const MAX_BINARY_BYTES = MB;
+/** The most pictures and keys of a folder that are opened although no kustomization or chart has them. */
+const MAX_OPTIONAL_DATA_FILES = 20;
+
 /** The files that `--from-file` and `--from-env-file` commonly refer to. */
 const SETTINGS = /\.(?:ya?ml|json|env|properties|conf|cnf|ini|toml|txt|html|sql|sh|dockerignore)$/i;
 /** A README has its reader copy or apply these. */
 const EXAMPLE = /\.(?:ya?ml|env)\.(?:example|sample|template|te?mpl|tpl|dist)$/i;
 /** `--from-file=folder/` makes a key of each file, and such files often have no extension. `LICENSE` and `Makefile` are not meant. */
 const PLAIN_KEY = /\/[a-z][\w-]*$/;
-const NEVER_TEXT =
-  /\.(?:png|jpe?g|gif|ico|webp|svg|mp[34]|woff2?|ttf|eot|pdf|docx?|pptx?|xlsx?|jar|war|class|pyc|exe|zip|t?gz|tar|7z|rar)$/i;
+const NEVER_TEXT = /\.(?:mp[34]|woff2?|ttf|eot|pdf|docx?|pptx?|xlsx?|jar|war|class|pyc|exe|zip|t?gz|tar|7z|rar)$/i;
+/** A manifest, or a document that is picked by itself. The user expects text, and is told if it is none. */
+const DOCUMENT = /\.(?:ya?ml|json)$|^[^/]*\.(?:md|txt|pdf|docx?|pptx?|xlsx?|odt|pages)$/i;
 
 export interface RejectedFile {
   readonly name: string;
-  readonly reason: TextProblem | 'archive' | 'notUnpacked' | 'otherArchive' | 'otherCompression' | 'sessionTooLarge' | 'damaged' | 'newer';
+  readonly reason:
+    | TextProblem
+    | 'binaryTooLarge'
+    | 'archive'
+    | 'notUnpacked'
+    | 'otherArchive'
+    | 'otherCompression'
+    | 'sessionTooLarge'
+    | 'damaged'
+    | 'newer';
 }
 
 type OpenedFile = FileText & Pick<DecodedText, 'guessed'>;
@@ -58,22 +76,32 @@ const isInFolder = ({ path }: PackedFile): boolean => path.includes('/');
 /** Entry points such as app.py are near the top. */
 const byDepth = (a: PackedFile, b: PackedFile): number => a.path.split('/').length - b.path.split('/').length;
 const isJson = ({ path }: PackedFile): boolean => /\.json$/i.test(path);
+/** A key or a picture is never decoded. */
+const isData = ({ path }: PackedFile): boolean => hasKeyName(path) || hasPictureName(path) || /\.ico$/i.test(path);
 /** A browser renames a second download to `name.wheelhouse (1).json`, so any JSON file may be a session. */
 const maxBytesOf = (file: PackedFile): number => (isJson(file) ? MAX_TOTAL_MB : MAX_FILE_MB) * MB;
 /** A file above its own limit is refused without being read. */
 const bytesToRead = (files: readonly PackedFile[]): number =>
   files.reduce((sum, file) => sum + (file.size <= maxBytesOf(file) ? file.size : 0), 0);
 
-async function readFile(file: PackedFile): Promise<Contents> {
+async function readBytes(blob: Blob): Promise<Contents> {
+  if (blob.size > MAX_BINARY_BYTES) return 'binaryTooLarge';
+  const buffer = await blob.arrayBuffer().catch(() => undefined);
+  return buffer ? { text: textOfBytes(new Uint8Array(buffer)) } : 'unreadable';
+}
+
+/** Reads a text file as its text, and any other file as its bytes. */
+export async function readFile(file: PackedFile): Promise<Contents> {
   const { path, size } = file;
-  if (/\.(zip|t?gz|tar|7z|rar)$/i.test(path) && !isPackedSubchart(path)) return 'archive';
+  if (/\.(zip|t?gz|tar|7z|rar)$/i.test(path) && !isInFolder(file)) return 'archive';
   if (size > maxBytesOf(file)) return path.endsWith(SESSION_FILE_EXTENSION) ? 'sessionTooLarge' : 'tooLarge';
 
   const blob = await file.read().catch(() => undefined);
-  if (!blob && file.hasOtherCompression) return 'otherCompression';
-  if (blob && isPackedSubchart(path)) return { text: textOfArchive(new Uint8Array(await blob.arrayBuffer())) };
+  if (!blob) return file.hasOtherCompression ? 'otherCompression' : 'notUnpacked';
+  if (isPackedSubchart(path)) return { text: textOfArchive(new Uint8Array(await blob.arrayBuffer())) };
 
-  const decoded = blob ? await readText(blob, maxBytesOf(file)) : 'notUnpacked';
+  const decoded = isData(file) ? 'binary' : await readText(blob, maxBytesOf(file));
+  if (decoded === 'binary' && !DOCUMENT.test(path)) return readBytes(blob);
   if (typeof decoded === 'string') return decoded;
   if (isSessionFile(path, decoded.text)) return parseSessionFile(decoded.text);
   return size > MAX_FILE_MB * MB ? 'tooLarge' : decoded;
@@ -109,7 +137,7 @@ class Selection {
     return true;
   }
 
-  /** Adds the text files among these, for as long as there is room. */
+  /** Adds those of the files that can be read, for as long as there is room. */
   async fillWith(files: readonly PackedFile[]): Promise<void> {
     for (const file of files) {
       if (this.chosen.size >= MAX_FILES) return;
@@ -137,15 +165,16 @@ function isEssential(file: PackedFile, contents: Contents): boolean {
 /** Chooses the files that were picked one by one, and the manifests, charts and Dockerfiles in folders. False if they exceed a limit. */
 async function chooseEssentials(files: readonly PackedFile[], selection: Selection): Promise<boolean> {
   const charts = files.filter(({ path }) => path.endsWith('/Chart.yaml')).map(({ path }) => ({ name: path }));
-  const isChartText = ({ path }: PackedFile): boolean =>
-    chartOf(path, charts) !== undefined && (!NEVER_TEXT.test(path) || path.endsWith('.tgz'));
+  // A template may read any file below `files`.
+  const isOfChart = ({ path }: PackedFile): boolean =>
+    chartOf(path, charts) !== undefined && (!NEVER_TEXT.test(path) || path.endsWith('.tgz') || path.includes('/files/'));
   const byName = files.filter(
     (file) =>
       !isInFolder(file) ||
       isKustomization(file.path) ||
       isChoicesFile(file.path) ||
       fileTypeOf(file.path) === 'dockerfile' ||
-      isChartText(file),
+      isOfChart(file),
   );
   if (!(await selection.require(byName))) return false;
 
@@ -200,8 +229,17 @@ function optionalFiles(files: readonly PackedFile[], opened: readonly FileText[]
   const small = files.filter(({ size }) => size <= MAX_OPTIONAL_BYTES).toSorted(byDepth);
   return {
     named: [...files.filter(({ path }) => named.has(path)), ...small.filter(({ path }) => EXAMPLE.test(path))],
-    others: small.filter(({ path }) => SETTINGS.test(path) || PLAIN_KEY.test(path) || inFolders.has(path)),
+    others: small.filter((file) => SETTINGS.test(file.path) || PLAIN_KEY.test(file.path) || (inFolders.has(file.path) && !isData(file))),
   };
+}
+
+/** Lists the keys and pictures that a command may give to `--from-file`, the keys and the topmost first. */
+function dataFiles(files: readonly PackedFile[], hasOtherFiles: boolean): readonly PackedFile[] {
+  const small = files.filter((file) => isData(file) && file.size <= MAX_OPTIONAL_BYTES).toSorted(byDepth);
+  const keys = small.filter(({ path }) => hasKeyName(path));
+  // A folder that has only pictures is no project.
+  const pictures = hasOtherFiles ? small.filter(({ path }) => !hasKeyName(path)) : [];
+  return [...keys, ...pictures].slice(0, MAX_OPTIONAL_DATA_FILES);
 }
 
 /** Reads each file or reports why it cannot. Returns `tooMany` if the files that matter exceed a limit, judged by their unpacked sizes. */
@@ -211,6 +249,7 @@ export async function readFiles({ files: listed, unopened }: Listing): Promise<R
   if (!(await chooseEssentials(candidates, selection))) return 'tooMany';
   const { named, others } = optionalFiles(candidates, selection.texts());
   await selection.fillWith([...named, ...(await filesAboutPrograms(candidates, selection)), ...others]);
+  await selection.fillWith(dataFiles(candidates, selection.chosen.size > 0));
 
   const sessions: SessionFile[] = [];
   const refused: RejectedFile[] = [...unopened];

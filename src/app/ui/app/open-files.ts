@@ -86,9 +86,13 @@ const isFromCluster = ({ text }: { readonly text: string }): boolean => /\buid"?
 /** Nodes cannot be applied, so files with them are copied into the simulator at once. */
 const hasNodes = ({ text }: { readonly text: string }): boolean => /\ballocatable"?:/.test(text);
 
+const withoutPictures = <File extends { readonly name: string }>(files: readonly File[]): readonly File[] =>
+  files.filter(({ name }) => !hasPictureName(name));
+
 async function openWithFiles(sheet: ReadFiles['files'][number], opened: Opened): Promise<void> {
-  // The sheet reads its pictures itself.
-  const read = { ...opened, refused: opened.refused.filter(({ name }) => !hasPictureName(name)) };
+  // The sheet reads the pictures that it shows itself. The editor needs them only if a command may read them.
+  const readsData = opened.files.some(({ text }) => /--from-file|^\s*(?:configMap|secret)Generator:|\.Files\./m.test(text));
+  const read = { ...opened, files: readsData ? opened.files : withoutPictures(opened.files), refused: withoutPictures(opened.refused) };
   const isOpened = await (await import('../actions/sheets/open.ts')).openSheet(sheet, read.files);
   const names = read.files.map(({ name }) => name);
   if (isOpened && read.refused.length > 0) notifyUntilRead({ kind: 'problem', text: describe(read, names) });
@@ -143,7 +147,7 @@ async function open(picked: readonly PickedFile[] | 'tooMany'): Promise<void> {
   const read = listing && (await readListing(listing));
   if (!read) return notifyUntilRead({ kind: 'problem', text: i18next.t('open.tooMany', { ns: 'work', ...LIMITS }) });
 
-  const sheet = read.sessions.length === 0 ? mainSheetOf(read.files) : undefined;
+  const sheet = read.sessions.length === 0 ? mainSheetOf(withoutPictures(read.files)) : undefined;
   if (sheet) return openWithFiles(sheet, read);
 
   if (only && !/\.zip$/i.test(only.path) && isLesson(read.files[0]?.text ?? '')) {

@@ -1,6 +1,7 @@
 // Downloads files and sessions. Works even if browser storage is unavailable.
-import { strToU8, zipSync } from 'fflate';
+import { zipSync } from 'fflate';
 import i18next from 'i18next';
+import { bytesOfText } from '#lib/base/byte-text.ts';
 import { bytesOfArchive, isPackedSubchart } from '#lib/base/packed-chart.ts';
 import { currentCluster, library } from '#app/state/clusters/open.ts';
 import type { Cluster } from '#app/state/clusters/library.ts';
@@ -44,7 +45,7 @@ function editorFiles(): readonly EditorFile[] {
 }
 
 const bytesOfFile = ({ name, text }: EditorFile): Uint8Array<ArrayBuffer> =>
-  new Uint8Array(isPackedSubchart(name) ? bytesOfArchive(text) : strToU8(text));
+  new Uint8Array(isPackedSubchart(name) ? bytesOfArchive(text) : bytesOfText(text));
 
 export function downloadActiveFile(): void {
   flushEdits();

@@ -1,5 +1,6 @@
 import { type ComponentType, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isBinaryFile } from '#lib/base/binary-file.ts';
 import { useShownFindings } from '../../actions/findings.ts';
 import type { Language } from '#app/i18n/index.ts';
 import { useWorld } from '#app/state/store.ts';
@@ -14,6 +15,7 @@ import { listShortcuts } from '../../kit/shortcuts.ts';
 import { useSize } from '../../kit/useSize.ts';
 import { ActionBar } from './ActionBar.tsx';
 import { AnswerStrip } from './AnswerStrip.tsx';
+import { BinaryFile } from './BinaryFile.tsx';
 import { applyFile, useAnswers } from '../../actions/files/answers.ts';
 import { isHelmFileOpen } from '../../actions/files/chart.ts';
 import styles from './EditorPanel.module.css';
@@ -176,7 +178,8 @@ export function EditorPanel({ terminal }: { readonly terminal?: TerminalPlace | 
   const openSamples = useCallback(() => setDialog('samples'), []);
   const openDiff = useCallback(() => setDialog('diff'), []);
   const isTouch = useTouchScreen();
-  const Editor = isTouch ? TouchText : Text;
+  const TextEditor = isTouch ? TouchText : Text;
+  const Editor = file && isBinaryFile(file) ? BinaryFile : TextEditor;
   useEditorKeys(openDiff);
   const hasTerminal = !useIsHidden('terminal');
   const isCovered = useLayout(({ tool }) => tool === 'browser' || (tool === 'terminal' && hasTerminal)) && terminal === 'tab';
