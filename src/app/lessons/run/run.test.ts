@@ -182,7 +182,7 @@ test('a lesson is made from a session, and a goal that holds at the start is rep
 });
 
 test('wheelhouse check passes the manual’s example and explains other files', async () => {
-  expect(await check(QUIZ_LESSON)).toMatch(/^0 OK.*\nTask 1: .* no experiment.\n.*set cluster.behaviorVersion to 12/);
+  expect(await check(QUIZ_LESSON)).toMatch(/^0 OK.*\nTask 1: .* no experiment.\n.*set cluster.behaviorVersion to 13/);
   expect(await check(EXAMPLE_LESSON)).toBe(
     '0 OK. Tasks solved: 2.\nTask 1, prediction 1: the right option is not proved, because it has no experiment.',
   );
