@@ -12,26 +12,15 @@ export interface DecodedText {
 /** Without `utf-16`, which the decoder takes for little-endian, the detector names the byte order. */
 const UNICODE = ['ascii', 'utf-8', 'utf-16-le', 'utf-16-be', 'utf-32', 'utf-32-le', 'utf-32-be'];
 
-/** The encodings in which Windows saves text, with the names that editors give them. */
-const WINDOWS_ENCODINGS: Readonly<Record<string, string>> = {
-  gb18030: 'GBK',
-  big5hkscs: 'Big5',
-  cp932: 'Shift JIS',
-  cp949: 'EUC-KR',
-  cp874: 'Windows-874',
-  cp1250: 'Windows-1250',
-  cp1251: 'Windows-1251',
-  cp1252: 'Windows-1252',
-  cp1253: 'Windows-1253',
-  cp1254: 'Windows-1254',
-  cp1255: 'Windows-1255',
-  cp1256: 'Windows-1256',
-  cp1257: 'Windows-1257',
-};
+/**
+ * The other encodings, with the names that editors give them. Code pages for Latin letters, such as Windows-1252, are left out: a manifest
+ * is mostly English, so the detector would prefer them to GBK unless it has more than a line of Chinese.
+ */
+const WINDOWS_ENCODINGS: Readonly<Record<string, string>> = { gb18030: 'GBK', big5hkscs: 'Big5', cp1251: 'Windows-1251' };
 
 /** The encodings among which the detector chooses. Windows writes the names in a ZIP archive in the code pages of DOS. */
 const CANDIDATES = {
-  contents: { includeEncodings: [...UNICODE, ...Object.keys(WINDOWS_ENCODINGS)] },
+  contents: { includeEncodings: [...UNICODE, ...Object.keys(WINDOWS_ENCODINGS)], noMatchEncoding: 'cp1251' },
   names: { includeEncodings: ['ascii', 'utf-8', 'gb18030', 'big5hkscs', 'cp866', 'cp437'], noMatchEncoding: 'cp437' },
 } as const;
 

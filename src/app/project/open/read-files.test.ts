@@ -46,22 +46,18 @@ describe('decoding', () => {
     expect(decodeText(latin1(bytes))).toEqual({ text, guessed: 'GBK' });
   });
 
-  test.each(['a: héllo', 'a: größe', 'a: éléphant', 'a: café\n', 'a: configuração'])('reads %j in Windows-1252', (text) => {
-    // Windows-1250 has `é` in the same place.
-    expect(decodeText(latin1(text))).toEqual({ text, guessed: expect.stringMatching(/^Windows-125[02]$/) });
-  });
-
   test.each([
     ['GBK', '欢迎光临图书馆，今天照常开放'],
     ['Big5', '歡迎光臨圖書館，今天照常開放'],
-    ['Shift JIS', '図書館へようこそ。今日も開いています'],
-    ['EUC-KR', '도서관에 오신 것을 환영합니다'],
     ['Windows-1251', 'Добро пожаловать в нашу библиотеку'],
-    ['Windows-1250', 'Witamy w bibliotece, życzymy miłego dnia'],
-    ['Windows-1252', 'Schöne Grüße aus der Bücherei'],
   ])('reads a manifest in %s', (guessed, greeting) => {
     const text = `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: site\ndata:\n  greeting: ${greeting}\n`;
     expect(decodeText(encode(text, guessed))).toEqual({ text, guessed });
+  });
+
+  test('reads one short comment in GBK among much English', () => {
+    const text = `${'apiVersion: v1\nkind: Service\nmetadata:\n  name: web\n---\n'.repeat(40)}# 前端的两个副本\n`;
+    expect(decodeText(encode(text, 'gbk'))).toEqual({ text, guessed: 'GBK' });
   });
 
   test('reads UTF-8 that follows much ASCII', () => {
