@@ -23,7 +23,7 @@ const FOLDER = new URL('releases/', import.meta.url);
 const EXTENSION = '.jsonl.gz';
 
 /** Every landing opens this release's saved work. That of the earlier ones is left to the release suite. */
-export const LATEST_RELEASE = 'f62edf0c';
+export const LATEST_RELEASE = 'b13f9349';
 
 export const recordedCommits = (): readonly string[] => readdirSync(FOLDER).map((name) => name.slice(0, -EXTENSION.length));
 

@@ -12,6 +12,7 @@ import { PROGRESS_LISTS } from '#app/lessons/stored-progress.ts';
 import { parseEarlierSheet } from '#app/sheets/compat/parse.ts';
 import { parseSavedSheet } from '#app/sheets/read/revisions.ts';
 import type { Sheet } from '#app/sheets/sheet.ts';
+import { slideOf } from '#app/sheets/slides/slide.ts';
 import { readLinkedWhatIf } from '#app/state/what-if-link.ts';
 import { loadLessonFor } from '#app/lessons/lookup.ts';
 import type { Call, CallsAnswer } from '#protocol/calls.ts';
@@ -43,8 +44,12 @@ interface Expected {
   readonly demo?: { readonly title: string; readonly chapters: readonly object[]; readonly summary: object };
   /** The what-if of a link, with the CPU request in millicores. */
   readonly whatIf?: { readonly cpu: string };
-  /** The ids of a lecture's entries. `outputs` are those at the end of its last entry. */
+  /** The ids of a lecture's entries. `outputs` are those at the end of its last own entry. */
   readonly parts?: readonly string[];
+  /** The texts that a lecture's deck shows to the room and to the speaker, and its pictures. */
+  readonly slides?: readonly string[];
+  readonly notes?: readonly string[];
+  readonly pictures?: readonly { readonly alt: string }[];
   /** The teacher's texts that a lecture shows. */
   readonly shownTexts?: readonly string[];
   /** The contents of a progress file. `outputs` are those of the continued lesson, and `finishedCluster` those of the first. */
@@ -86,14 +91,15 @@ const progressIn = (name: string): ProgressFile => accepted(parseProgress(read(n
 const continuedAttemptIn = (name: string): StartedLesson =>
   accepted(progressIn(name).started.at(CONTINUED_ATTEMPTS[name] ?? -1) ?? 'it has no lesson');
 
-const isLecture = (name: string): boolean => expectedOf(name).parts !== undefined;
+const isLecture = (name: string): boolean => name.endsWith('.link') && read(name).includes('lecture=');
 
 function lectureIn(name: string): Lecture {
   const lecture = readLecture(new URL(read(name).trim(), 'http://localhost'));
   return accepted('problem' in lecture ? lecture.problem : lecture);
 }
 
-const lastMaterialIn = (name: string): OwnMaterial => accepted(lectureIn(name).entries.at(-1)?.own ?? 'it ends with a ready demo');
+const lastMaterialIn = (name: string): OwnMaterial =>
+  accepted(lectureIn(name).entries.findLast(({ own }) => own)?.own ?? 'it has only ready demos');
 
 const sheetOf = ({ name, text, reading }: SavedSheet): Sheet =>
   accepted(reading ? parseSavedSheet(text, name, reading) : parseEarlierSheet(text, name));
@@ -237,7 +243,7 @@ function testSessions(names: readonly string[]): void {
 }
 
 function testLectures(names: readonly string[]): void {
-  test.each(names)('%s keeps its entries and their texts', (name) => {
+  test.each(names.filter((name) => expectedOf(name).parts))('%s keeps its entries and their texts', (name) => {
     const { entries } = lectureIn(name);
     const sessions = entries.flatMap(({ own }) => own?.session ?? []);
     const demoTexts = sessions.flatMap(({ inputs, demo }) =>
@@ -247,6 +253,21 @@ function testLectures(names: readonly string[]): void {
 
     expect(entries.map(({ id }) => id)).toEqual(expectedOf(name).parts);
     expect([...demoTexts, ...sheetHeadings]).toEqual(expect.arrayContaining([...(expectedOf(name).shownTexts ?? [])]));
+  });
+
+  test.each(names.filter((name) => expectedOf(name).slides))('%s keeps its slides, notes and pictures', (name) => {
+    const { slides = [], notes = [], pictures = [] } = expectedOf(name);
+    const saved = accepted(lastMaterialIn(name).session.sheet ?? 'it has no sheet');
+    const sheet = sheetOf(saved);
+    const set = sheet.chapters.map((chapter) => slideOf(sheet, chapter));
+    const pages = set.flatMap((slide) => slide.pages);
+    const forRoom = pages.flatMap((page) => [page.heading, page.text, ...page.pictures.map(({ description }) => description)]).join('\n');
+    const forSpeaker = set.map((slide) => slide.notes).join('\n');
+
+    for (const text of [...slides, ...pictures.map(({ alt }) => alt)]) expect(forRoom).toContain(text);
+    // A `Note:` line may be in either place.
+    for (const text of notes) expect(forRoom + forSpeaker).toContain(text);
+    expect(saved.pictures?.filter(({ data }) => data)).toHaveLength(pictures.length);
   });
 }
 
