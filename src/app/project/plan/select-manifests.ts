@@ -110,6 +110,21 @@ function unappliedPolicies(manifests: readonly FileText[], uses: ReadonlyMap<Fil
   });
 }
 
+const ENVIRONMENT_FOLDER = /(?:^|\/)(?:dev(?:elopment)?|local|test(?:ing)?|qa|uat|stag(?:e|ing)|prod(?:uction)?|live)$/i;
+
+/** Finds `k8s/prod/secret.yaml` if the instructions apply `k8s/dev`, and nothing else names that Secret. */
+function secretsOfOtherEnvironments(manifests: readonly FileText[], named: readonly FileText[]): readonly FileText[] {
+  const namedFolders = named.map(({ name }) => folderOf(name)).filter((folder) => ENVIRONMENT_FOLDER.test(folder));
+  const isOfOther = (folder: string): boolean =>
+    ENVIRONMENT_FOLDER.test(folder) && !namedFolders.includes(folder) && namedFolders.some((each) => folderOf(each) === folderOf(folder));
+
+  return manifests.filter((file) => {
+    const objects = isOfOther(folderOf(file.name)) ? objectsIn(file) : [];
+    const isUsed = (key: string): boolean => manifests.some((user) => user !== file && mentions(user, nameInKey(key)));
+    return objects.length > 0 && objects.every((key) => key.startsWith('Secret/') && !isUsed(key));
+  });
+}
+
 const CONTROLLER_IMAGE = /ingress-nginx[/._-]controller|nginx-ingress-controller/;
 
 /** Whether a file only installs ingress-nginx, from an image that would route nothing here, such as that of an unknown mirror. */
@@ -174,6 +189,7 @@ export function selectManifests(
   );
 
   for (const file of clusterTests(byFolderName)) if (!uses.has(file)) reasons.set(file, 'notInGuide');
+  for (const file of secretsOfOtherEnvironments(byFolderName, named)) if (!reasons.has(file)) reasons.set(file, 'notInGuide');
   for (const file of unappliedPolicies(byFolderName, uses)) if (!reasons.has(file)) reasons.set(file, 'policies');
   for (const file of unlisted) if (!uses.has(file)) reasons.set(file, 'unlisted');
 
