@@ -24,6 +24,7 @@ export type * from './node-internals.ts';
 export type * from './picture.ts';
 export type * from './placement.ts';
 export type * from './queries.ts';
+export type * from './rerun.ts';
 export type * from './scheduling.ts';
 export type * from './session.ts';
 export * from './story.ts';

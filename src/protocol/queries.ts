@@ -42,6 +42,7 @@ import type { StorageAnswer, StorageQuery } from './storage.ts';
 import type { StoryFrame, StoryStep, StoryStepAnswer } from './story.ts';
 import type { FuturesAnswer, TrafficAnswer, TrafficQuery } from './traffic.ts';
 import type { ExperimentAnswer, ExperimentQuery } from './remedies.ts';
+import type { RerunAnswer, RerunQuery } from './rerun.ts';
 import type { TrialQuery, TrialsQueryAnswer } from './trials.ts';
 import type { NodeTableAnswer, NodeTableQuery } from './node-table.ts';
 import type { KindExportAnswer, RealClusterQuery, SnapshotAnswer } from './real-cluster.ts';
@@ -77,6 +78,7 @@ export type Query =
   | BrowserQuery
   | ObserveQuery
   | ForecastQuery
+  | RerunQuery
   /** The story step that playback would show next. */
   | { readonly type: 'nextStep' }
   /** The position at which the story that the playhead is in comes to rest. */
@@ -267,6 +269,7 @@ export type ObservedQuery = Exclude<
     readonly type:
       | 'observe'
       | 'forecast'
+      | 'rerun'
       | 'nextStep'
       | 'motion'
       | 'storyEnd'
@@ -403,6 +406,7 @@ export type Answer =
   | BrowserAddressAnswer
   | ObserveAnswer
   | ForecastAnswer
+  | RerunAnswer
   | { readonly type: 'nextStep'; readonly step: StoryStep }
   /** `position` is undefined if the playhead has got there. */
   | { readonly type: 'storyEnd'; readonly position: number | undefined }

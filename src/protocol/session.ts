@@ -53,6 +53,8 @@ export interface SavedSession {
   readonly cluster?: string;
   /** External clients have already received responses from beyond the playhead. */
   readonly ahead?: true;
+  /** Secret values were replaced when it was shared. The worker does not save this again, so the page says it only once. */
+  readonly hasStandIns?: true;
   /** Written and read by the page. It has no effect on the replay. */
   readonly demo?: SavedDemo | undefined;
   readonly sheet?: SavedSheet | undefined;

@@ -16,7 +16,7 @@ import { createWorld } from '#sim/world.ts';
 import { kubectlActor, outputOf } from '#workstation/actor.ts';
 import type { KubectlState } from '#workstation/actor.ts';
 import { KUBECTL } from '#workstation/kubectl/messages.ts';
-import { federationModule, openApiDocuments, queries, snapshotLoader } from './session/lazy-modules.ts';
+import { federationModule, openApiDocuments, queries, reruns, snapshotLoader } from './session/lazy-modules.ts';
 import { componentFacts, stoppedServices } from './reading/component-facts.ts';
 import { FailedCommands } from './session/failed-commands.ts';
 import { isFullScreen } from './session/full-screen.ts';
@@ -199,6 +199,7 @@ export class WorldHost {
         if (command.query.type === 'look') return this.look(command.query);
         if (command.query.type === 'observe') return queries.get().observeAnswer(this.session, this.observed, command.query);
         if (command.query.type === 'forecast') return queries.get().forecastAnswer(this.session, this.observed, command.query);
+        if (command.query.type === 'rerun') return reruns.get().rerun(WorldHost, command.query);
         if (command.query.type === 'nextStep') return { type: 'nextStep', step: this.story.nextStep() };
         if (command.query.type === 'motion') return this.motion(command.query);
         if (command.query.type === 'storyEnd') return { type: 'storyEnd', position: this.story.endPosition() };
@@ -369,19 +370,28 @@ export class WorldHost {
     return session;
   }
 
+  /** The simulation at the playhead. */
+  get kernel(): Session['kernel'] {
+    return this.session.kernel;
+  }
+
   private collectFailures(): void {
     this.failed.collect(this.session.kernel, this.inputMessages);
   }
 
-  /** Replays saved inputs at their recorded moments in a new cluster, then seeks to the saved playhead. */
-  restore(saved: SavedSession, onProgress?: (fraction: number) => void): Divergence | undefined {
+  /**
+   * Replays saved inputs at their recorded moments in a new cluster, then seeks to the saved playhead.
+   * `adapt` may change each input when its moment has come.
+   */
+  restore(saved: SavedSession, onProgress?: (fraction: number) => void, adapt?: (input: UserInput) => UserInput): Divergence | undefined {
     const end = Math.max(saved.position, saved.inputs.at(-1)?.position ?? 0, 1);
     this.session.onAdvance = onProgress && ((reached) => onProgress(Math.min(1, reached / end)));
     const replay = new Replay(this.session);
     let skipped = 0;
-    for (const given of saved.inputs) {
-      this.federation?.enter(given.cluster);
-      replay.goToInput(given);
+    for (const recorded of saved.inputs) {
+      this.federation?.enter(recorded.cluster);
+      replay.goToInput(recorded);
+      const given = adapt ? { ...recorded, input: adapt(recorded.input) } : recorded;
       if (given.disabled) {
         this.record(noInput(), { input: given.input, skipped: true, disabled: true });
         continue;

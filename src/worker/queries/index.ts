@@ -92,6 +92,7 @@ type PlayheadQuery = Exclude<
   {
     readonly type:
       | 'look'
+      | 'rerun'
       | 'storyStep'
       | 'observe'
       | 'forecast'

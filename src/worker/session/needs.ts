@@ -20,7 +20,7 @@ import { cel, zoneDatabase } from '#sim/api/lazy-modules.ts';
 import * as sim from '#sim/lazy-modules.ts';
 import { imageFactsModule } from '#sim/node/runtime/lazy-modules.ts';
 import { dockerCli } from '#sim/software/docker/cli/lazy-modules.ts';
-import { federationModule, openApiDocuments, queries, snapshotLoader } from './lazy-modules.ts';
+import { federationModule, openApiDocuments, queries, reruns, snapshotLoader } from './lazy-modules.ts';
 import { LAZY_RULES, accessRules, autoscalerRules, networkRules, placementRules, storageRules } from '../diagnosis/lazy-modules.ts';
 import { federationReader, setupFacts } from '../reading/lazy-modules.ts';
 import { browserModule } from '#workstation/browser/lazy-modules.ts';
@@ -242,6 +242,7 @@ function queryNeeds(query: Query): Needs {
     return [...needs, ...commandLineNeeds(query.experiment)];
   if (query.type === 'forecast')
     return [...queryNeeds(query.observe), ...(query.replay?.inputs ?? []).flatMap(({ input }) => inputNeeds(input))];
+  if (query.type === 'rerun') return [reruns, stories, ...needsOf({ type: 'open', config: query.session.config, session: query.session })];
   if (query.type === 'observe') return [...needs, ...query.queries.flatMap(queryNeeds), ...(query.after ?? []).flatMap(inputNeeds)];
   if (query.type === 'podCommand') return [...needs, ...commandLineNeeds({ args: ['exec'], files: [] })];
   return query.type === 'look' || query.type === 'tryOut' ? [...needs, ...commandLineNeeds(query)] : needs;
