@@ -2,7 +2,7 @@
  * The layers of src/, as data. Imports point left only:
  *
  *     base ← kubernetes ← yaml ← go ← shell ← catalog ← calls ← sim ← kubectl ← helm ← workstation ← protocol
- *     protocol ← { compat ← worker ← server, scenes ← state ← project ← advice ← { terminal ← sheets, lessons ← { explainers, marking } } ← ui ← main.tsx }
+ *     protocol ← { compat ← worker ← server, scenes ← state ← project ← { sharing, advice } ← { terminal ← sheets, lessons ← { explainers, marking } } ← ui ← main.tsx }
  *
  * A layer may import anything from those in its `values`, and only types from those in its `types`. i18n sits beside scenes.
  * The server also uses the parts of the page that need no browser, to check lessons and projects.
@@ -56,6 +56,7 @@ const LAYERS = {
   'app/scenes': { values: [...FOUNDATION, 'protocol', 'app/i18n'], types: SIMULATOR },
   'app/state': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/i18n'], types: SIMULATOR },
   'app/project': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/i18n'], types: SIMULATOR },
+  'app/sharing': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/i18n'], types: SIMULATOR },
   'app/advice': { values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/i18n'], types: SIMULATOR },
   'app/terminal': {
     values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/i18n'],
@@ -75,7 +76,7 @@ const LAYERS = {
     types: SIMULATOR,
   },
   'app/marking': {
-    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/advice', 'app/lessons', 'app/i18n'],
+    values: [...FOUNDATION, 'protocol', 'app/scenes', 'app/state', 'app/project', 'app/sharing', 'app/advice', 'app/lessons', 'app/i18n'],
     types: SIMULATOR,
   },
   'app/ui': {
@@ -89,6 +90,7 @@ const LAYERS = {
       'app/explainers',
       'app/lectures',
       'app/project',
+      'app/sharing',
       'app/advice',
       'app/lessons',
       'app/marking',

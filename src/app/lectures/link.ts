@@ -61,7 +61,7 @@ const idsIn = (list: string): readonly string[] => list.split(/[\s,，]+/).filte
 /** Counts the entries of a link. Only the first `ENTRIES_MAX` are read. */
 export const entryCountOf = ({ searchParams }: URL): number => idsIn(searchParams.get(LECTURE_PARAMETER) ?? '').length;
 
-export function readLecture({ searchParams, hash }: URL): Lecture | LectureProblem {
+export function readLecture({ searchParams, hash }: Pick<URL, 'searchParams' | 'hash'>): Lecture | LectureProblem {
   const list = (searchParams.get(LECTURE_PARAMETER) ?? '').trim();
   const readyId = READY_LECTURE_IDS.find((id) => id === list);
   if (readyId) return readyLecture(readyId);

@@ -7,6 +7,8 @@ export interface Project {
   readonly files: readonly FileText[];
   /** The image facts of a project that comes without its source code. */
   readonly imageFacts?: FactsByImage;
+  /** Its secret values were replaced when it was handed in. */
+  readonly hasStandIns?: true;
 }
 
 /** `megabytes` is the size of an archive, and `messages` the work of the simulator until the application is at rest. */

@@ -22,7 +22,7 @@ export default {
     removedCommand: '“{{command}}” was undone. Your files and your other actions are kept.',
     removedAction: 'The action that ran into it was undone. Your files and your other actions are kept.',
     unchanged: 'The last step could not be completed. Your files and your earlier actions are kept.',
-    report: 'The report for the maintainers holds this cluster’s commands and applied files.',
+    report: 'The report for the maintainers holds this cluster’s commands and applied files, without their secret values.',
     copy: 'Copy the report',
   },
   memory: {
@@ -65,6 +65,7 @@ export default {
     copy: 'Copy its link',
     copyFailed: 'The browser did not allow copying. Allow this page to use the clipboard, then try again.',
   },
+  standIns: 'The sender’s passwords and other secret values were replaced with stand-ins.',
   link: {
     tooLarge: 'The cluster in this link is larger than 16 MiB, so it was not opened. Ask the sender for one with a shorter history.',
     broken: 'The cluster in this link cannot be read: it was truncated or altered. Your own cluster is open instead.',

@@ -1,11 +1,15 @@
 export default {
   files: {
-    manifests: 'Include the project’s manifests ({{total}})',
-    manifestsExplain:
-      'They open in the editor, Secrets too. Either way, the link has what you applied, and the lines that calls were read from.',
-    source: 'Include source code and settings ({{total}})',
-    sourceExplain:
-      'They may hold passwords. Without them, a command that read them may replay differently. A build always keeps its Dockerfiles.',
+    sent: 'Files that go along ({{total}})',
+    secrets: 'Include my secret values',
+    secretsReplaced: 'These values are replaced with stand-ins. Include them only if they are made up.',
+    secretsIncluded: 'Whoever gets this can read these values.',
+    others: 'Include these other files ({{total}})',
+    othersLeftOut: 'Their content stays in this browser.',
+    othersIncluded: 'Whoever gets this can read them.',
+    different: 'Without what is left out, a pod or a command ends differently for the recipient.',
+    download: 'Download as a file',
+    downloadExplain: 'The file holds the same as the link.',
   },
   oneFile: {
     title: 'Hand out Wheelhouse as one file',

@@ -66,7 +66,6 @@ export default {
     download: 'Download this file',
     downloadAll: 'Download all files',
     downloadSession: 'Download the cluster',
-    sessionHint: 'A cluster file holds this cluster, its history and all the files in the editor.',
     conflict: '{{name}} was also changed in another tab. The other version is kept as {{copy}}.',
   },
   closed: {

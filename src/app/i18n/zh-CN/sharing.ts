@@ -1,9 +1,15 @@
 export default {
   files: {
-    manifests: '包含项目的清单（{{total}} 个文件）',
-    manifestsExplain: '这些文件会在编辑器中打开，Secret 也不例外。不论是否勾选，链接里都有你应用过的内容，以及用于识别调用的行。',
-    source: '包含源代码和配置（{{total}} 个文件）',
-    sourceExplain: '其中可能有密码。如果不包含，读取过这些文件的命令在重放时可能得到不同的结果。构建所用的 Dockerfile 始终会包含在内。',
+    sent: '一并分享的文件（{{total}} 个）',
+    secrets: '包含我的密码和密钥',
+    secretsReplaced: '下面这些值会换成替代值。只有它们是随手编的，才适合勾选。',
+    secretsIncluded: '拿到的人都能看到下面这些值。',
+    others: '包含下面这些文件（{{total}} 个）',
+    othersLeftOut: '不勾选时，它们的内容不会离开这个浏览器。',
+    othersIncluded: '拿到的人都能看到它们的内容。',
+    different: '少了未包含的内容，对方那里会有 Pod 或命令得到不同的结果。',
+    download: '下载为文件',
+    downloadExplain: '文件的内容与链接相同。',
   },
   oneFile: {
     title: '把 Wheelhouse 打包成一个文件',

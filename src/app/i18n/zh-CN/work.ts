@@ -63,7 +63,6 @@ export default {
     download: '下载此文件',
     downloadAll: '下载全部文件',
     downloadSession: '下载集群',
-    sessionHint: '集群文件包含这个集群及其历史，以及编辑器里的全部文件。',
     conflict: '{{name}} 在另一个标签页里也被修改了，另一份已保留为 {{copy}}。',
   },
   closed: {

@@ -4,8 +4,10 @@ import { fileOfBlob } from '#app/state/zip.ts';
 import { filesOf } from '#testing/open-project.ts';
 import { pollProject, zipOf } from '#testing/project-export.ts';
 import { asMessage } from '../hand-in.ts';
-import { formatProjectHandIn, packProject, quotedLines, readProjectHandIn } from './hand-in.ts';
+import { formatProjectHandIn, quotedLines, readProjectHandIn } from './hand-in.ts';
 import { readExport } from '../exports/read-export.ts';
+import { hostDriver } from '#server/host-driver.ts';
+import { packProject } from './pack.ts';
 import { openSubmission } from './open-submission.ts';
 
 const SAVED = readFileSync('src/app/lessons/homework/fixtures/version-2.hand-in.json', 'utf8');
@@ -31,17 +33,17 @@ test('a hand-in of lessons is none', () => {
   expect(readProjectHandIn(readFileSync('src/app/lessons/homework/fixtures/version-1.hand-in.json', 'utf8'))).toBeUndefined();
 });
 
-test('an .env or a script that deploying uses keeps its passwords only with consent, and source code is never packed', () => {
+test('an .env or a script that deploying uses keeps its passwords only with consent, and source code is never packed', async () => {
   const files = filesOf({
     ...pollProject(),
-    'poll/kustomization.yaml': 'secretGenerator:\n- name: api\n  envs: [poll-api/.env]\n',
-    'poll/deploy.sh': 'kubectl create secret generic mail --from-literal=key=hazel\n',
+    'poll/kustomization.yaml': 'resources: [k8s/api.yaml]\nsecretGenerator:\n- name: api\n  envs: [poll-api/.env]\n',
+    'poll/deploy.sh': 'kubectl create secret generic mail --from-literal=key=hazel\nkubectl apply -k .\n',
   });
-  const [plain, agreed] = [packProject(files, false), packProject(files, true)];
+  const [plain, agreed] = [await packProject(files, false, hostDriver()), await packProject(files, true, hostDriver())];
 
   expect(JSON.stringify(plain)).not.toMatch(/walnut|hazel|my own idea/);
-  expect(plain.files).toContainEqual({ name: 'poll/poll-api/.env', text: expect.stringContaining('API_TOKEN=Hidden') });
-  expect(quotedLines(plain)).toMatchObject([{ file: 'poll/poll-api/app.py', line: 0 }]);
+  expect(plain.project.files).toContainEqual({ name: 'poll/poll-api/.env', text: expect.stringContaining('API_TOKEN=standin') });
+  expect(quotedLines(plain.project)).toMatchObject([{ file: 'poll/poll-api/app.py', line: 0 }]);
   expect(JSON.stringify(agreed)).toMatch(/walnut.*hazel/);
   expect(JSON.stringify(agreed)).not.toContain('my own idea');
 });

@@ -1,13 +1,9 @@
 // The file in which a student hands in their own project. docs/formats.md lists its versions.
 import { isObject } from '#lib/base/is-object.ts';
 import type { FactsByImage, SourceLine } from '#lib/calls/image-facts.ts';
-import type { FileText } from '#protocol/index.ts';
-import { readProject } from '#app/project/images/read-project.ts';
 import { projectOf } from '#app/project/paths.ts';
-import { type SharedFiles, sharedFilesOf } from '#app/project/shared-files.ts';
 import { checkFiles } from '#app/state/files/saved-files.ts';
 import { areImageFacts } from '#app/state/saved-facts.ts';
-import { filesOfGuides, guideExcerpts } from '#app/project/plan/guide-excerpts.ts';
 import type { Project } from '#app/project/project.ts';
 import { HAND_IN_FORMAT } from '#app/lessons/homework/attempt.ts';
 import { filesInText } from '../hand-in.ts';
@@ -29,29 +25,6 @@ export interface ProjectHandIn {
   readonly seen?: SeenMarks;
 }
 
-interface HandInFiles extends SharedFiles {
-  /** The README, the scripts and `.env` files, reduced to the lines that the plan reads. */
-  readonly excerpts: readonly FileText[];
-}
-
-/** Picks the files that a hand-in may hold. */
-export function handInFilesOf(files: readonly FileText[]): HandInFiles {
-  const [shared, ofGuides] = [sharedFilesOf(files), filesOfGuides(files)];
-  const has = (list: readonly FileText[], name: string): boolean => list.some((file) => file.name === name);
-  const texts = files.map(({ name, text }) => ({ name, text }));
-
-  const manifests = texts.filter(({ name }) => has(shared.manifests, name) || has(ofGuides.shared, name));
-  const excerpts = guideExcerpts(files, { ...shared, manifests }).filter(({ name }) => !has(manifests, name));
-  const optional = [...shared.referenced, ...ofGuides.private, ...excerpts];
-  return { manifests, excerpts, referenced: texts.filter(({ name }) => has(optional, name) && !has(manifests, name)) };
-}
-
-/** Returns what is handed in of a project: the files of its plan, the facts of its images, and if the student agrees, its private files. */
-export function packProject(files: readonly FileText[], hasReferenced: boolean): Project {
-  const { manifests, referenced, excerpts } = handInFilesOf(files);
-  return { files: [...manifests, ...(hasReferenced ? referenced : excerpts)], imageFacts: readProject(files) };
-}
-
 /** Lists the lines of source code and settings that a packed project quotes, each once. */
 export function quotedLines({ imageFacts = {} }: Project): readonly SourceLine[] {
   const lines = Object.values(imageFacts).flatMap(({ entries, exposed = [] }) => [...entries, ...exposed]);
@@ -68,7 +41,7 @@ function checkProject(value: unknown): Project | undefined {
 
   const folders = new Set(files?.map(({ name }) => projectOf(name)));
   if (!files || folders.size > 1 || folders.has(undefined)) return undefined;
-  return { files, imageFacts: (value['imageFacts'] ?? {}) as FactsByImage };
+  return { files, imageFacts: (value['imageFacts'] ?? {}) as FactsByImage, ...(value['hasStandIns'] === true && { hasStandIns: true }) };
 }
 
 /** Skips the items and verdicts that only a later release knows. */

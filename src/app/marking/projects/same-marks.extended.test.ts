@@ -4,7 +4,8 @@ import { openProject } from '#app/project/open/open.ts';
 import { fileOfBlob } from '#app/state/zip.ts';
 import { hostDriver } from '#server/host-driver.ts';
 import { type ProjectTexts, edited, studentProject, zipOf } from '#testing/project-class.ts';
-import { formatProjectHandIn, packProject } from './hand-in.ts';
+import { formatProjectHandIn } from './hand-in.ts';
+import { packProject } from './pack.ts';
 import { ProjectMarker } from './marker.ts';
 import { itemsOf } from './marks.ts';
 import { readExport } from '../exports/read-export.ts';
@@ -56,7 +57,7 @@ test.each(SEEDS)('a folder, a ZIP, a hand-in and a renamed copy earn the same ma
     number: '20230004',
     handedInAt: 0,
     assignment,
-    project: packProject(opened.files, false),
+    project: (await packProject(opened.files, false, hostDriver())).project,
   });
   expect(handIn).not.toContain('hazel');
 

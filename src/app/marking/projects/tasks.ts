@@ -1,5 +1,5 @@
 // The tasks of the worker for projects. Everything that reads a student's files runs here, so that the page can end it at any time.
-import type { SavedSession } from '#protocol/index.ts';
+import type { FileText, SavedSession } from '#protocol/index.ts';
 import { DEFAULT_CONFIG } from '#app/state/config.ts';
 import type { PickedFile } from '#app/project/open/list-files.ts';
 import { readText } from '#app/state/read-text.ts';
@@ -15,6 +15,7 @@ import type { ProjectEntry, ProjectMarks } from './marks.ts';
 import { type Submission, readExport } from '../exports/read-export.ts';
 import { type OpenedSubmission, openSubmission } from './open-submission.ts';
 import type { Rubric } from './rubric.ts';
+import { type PackedProject, packProject } from './pack.ts';
 
 let submissions: readonly Submission[] = [];
 let marker: ProjectMarker | undefined;
@@ -45,6 +46,21 @@ const TASKS = {
   async open(index: number): Promise<OpenedSubmission | 'unreadable'> {
     const submission = submissions[index];
     return submission ? openSubmission(submission) : 'unreadable';
+  },
+
+  async pack({
+    files,
+    hasSecretValues,
+  }: {
+    readonly files: readonly FileText[];
+    readonly hasSecretValues: boolean;
+  }): Promise<PackedProject> {
+    const driver = backgroundCluster();
+    try {
+      return await packProject(files, hasSecretValues, driver);
+    } finally {
+      driver.close();
+    }
   },
 
   /** A worker serves one rubric. */

@@ -24,6 +24,9 @@ const CODE = /\.(?:[cm]?[jt]s|[jt]sx|vue|svelte|py|go|java|kt|scala|cs|php|rb|rs
 
 export const isCode = (path: string): boolean => CODE.test(path);
 
+/** Matches `.env`, `.env.production` and `db.env`. */
+export const isEnvFile = (path: string): boolean => /^\.env(?:\.|$)|\.env$/.test(baseName(path));
+
 /** `path` is relative to the program's folder. */
 export function isSkipped(path: string): boolean {
   return SKIPPED_FOLDER.test(path) || SKIPPED_OUTSIDE_SOURCE.test(path.replace(/(?:^|\/)src\/.*/, '/')) || STATIC_FOLDER.test(path);

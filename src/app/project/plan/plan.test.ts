@@ -81,14 +81,13 @@ test('a missing Secret has a stand-in only if the project shows that it is kept 
   expect((await planOf({ ...WITHOUT_SECRET, 'secret.yaml.example': SECRET.replace('login', 'mail') })).steps).not.toContain('Secret login');
 });
 
-test('an excerpt of the instructions replaces equal passwords alike, and keeps addresses', () => {
-  const files = filesOf({
-    'README.md': 'My idea\nkubectl create secret generic db --from-env-file=.env\nhelm install a ./a --set replicas=2,db.password=hazel',
-    '.env': 'PASSWORD=hazel\r\nURL=postgres://shop:hazel@db/shop\r\nSTRIPE=pecan\r\n',
-  });
-  const text = guideExcerpts(files, { manifests: [], referenced: [] })[0]?.text;
-  expect(text).not.toMatch(/hazel|pecan|idea/);
-  expect(text).toMatch(/PASSWORD=([\w-]+).*shop:\1@db\/shop.*replicas=2.*db.password=\1/s);
+test('an excerpt of the instructions has only the commands that the plan reads', () => {
+  const readme =
+    'My idea\nkubectl create secret generic db --from-env-file=.env\nkubectl get pods\nhelm install a ./a --wait --set replicas=2';
+
+  expect(guideExcerpts(filesOf({ 'README.md': readme }))[0]?.text).toBe(
+    'kubectl create secret generic db --from-env-file .env\nhelm install a ./a --set replicas=2\n',
+  );
 });
 
 test.each([

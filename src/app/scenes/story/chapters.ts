@@ -44,6 +44,9 @@ function actionsOf(inputs: readonly SessionInput[]): readonly Action[] {
   });
 }
 
+/** Lists the keys by which marks name their actions. */
+export const actionKeysOf = (inputs: readonly SessionInput[]): readonly string[] => actionsOf(inputs).map(({ key }) => key);
+
 /** Returns where an added chapter starts: after its action, and no later than the next one. */
 function startOf(offset: NonNullable<ChapterMark['offset']>, action: SessionInput | undefined, next: SessionInput | undefined): Moment {
   if (action?.position === offset.from) return { position: Math.min(offset.from + offset.deliveries, next?.position ?? Infinity) };

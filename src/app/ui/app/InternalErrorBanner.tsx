@@ -1,4 +1,4 @@
-import { useMemo } from 'react';
+import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { InternalError, UserInput } from '#protocol/index.ts';
 import { formatCommand } from '#app/terminal/format-command.ts';
@@ -6,19 +6,10 @@ import { dismissInternalError } from '#app/state/world.ts';
 import { IconButton } from '../kit/Button.tsx';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { Icon } from '../kit/Icon.tsx';
+import { useResolved } from '../kit/useResolved.ts';
 import styles from './SessionBanner.module.css';
 
 const COMMAND_LENGTH_MAX = 80;
-
-function reportOf({ detail, command, removed, session }: InternalError): string {
-  return [
-    detail,
-    `Browser: ${navigator.userAgent}`,
-    `Command: ${JSON.stringify(command)}`,
-    `Removed: ${JSON.stringify(removed)}`,
-    `Session: ${JSON.stringify(session)}`,
-  ].join('\n\n');
-}
 
 function commandsIn(inputs: readonly UserInput[]): string {
   const text = inputs.flatMap((input) => (input.type === 'kubectl' ? formatCommand(input) : [])).join('; ');
@@ -28,7 +19,8 @@ function commandsIn(inputs: readonly UserInput[]): string {
 /** Reports an exception from which the simulator has recovered. */
 export function InternalErrorBanner({ error }: { readonly error: InternalError }): React.JSX.Element {
   const { t } = useTranslation(['errors', 'shell']);
-  const report = useMemo(() => reportOf(error), [error]);
+  const writeReport = useCallback(async () => (await import('#app/sharing/bug-report.ts')).reportOf(error, navigator.userAgent), [error]);
+  const report = useResolved(writeReport);
   const command = commandsIn(error.removed);
   const removal = command === '' ? t('internal.removedAction') : t('internal.removedCommand', { command });
   return (
@@ -37,7 +29,7 @@ export function InternalErrorBanner({ error }: { readonly error: InternalError }
       <p className={styles['text']}>
         <strong>{t('internal.title')}</strong> {error.removed.length > 0 ? removal : t('internal.unchanged')} {t('internal.report')}
       </p>
-      <CopyButton main text={report} label={t('internal.copy')} />
+      {report !== undefined && <CopyButton main text={report} label={t('internal.copy')} />}
       <IconButton icon="close" label={t('shell:dismiss')} onClick={dismissInternalError} />
     </div>
   );

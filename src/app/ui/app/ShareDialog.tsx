@@ -1,63 +1,73 @@
 import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOnDisk } from '#app/state/address.ts';
-import { picturesOfLecture, writeLecture } from '#app/lectures/link.ts';
 import { useLecture } from '#app/lectures/state.ts';
 import { picturesOf } from '#app/state/carried-pictures.ts';
-import { pageAddress } from '#app/state/reading.ts';
 import { type Handout, LONG_ADDRESS, pictureWarning, saveLinkFile } from '../actions/files/hand-out.ts';
 import { OneFileSection } from '../features/export/OneFileSection.tsx';
 import { EmbedSection } from '../features/export/EmbedSection.tsx';
 import { ExportSection } from '../features/export/ExportSection.tsx';
-import { download, reportFailure } from '../actions/files/actions.ts';
+import { reportFailure } from '../actions/files/actions.ts';
 import { Button } from '../kit/Button.tsx';
 import { CopyButton } from '../kit/CopyButton.tsx';
 import { Dialog } from '../kit/Dialog.tsx';
 import { reasonOf } from '../kit/notices.ts';
-import { DEFAULT_CHOICES, type SharedLink, shareCluster } from '../actions/session/share.ts';
+import { type SharedLecture, useSharedLecture } from '../actions/session/useSharedLecture.ts';
+import { type SharedLink, shareCluster } from '../actions/session/share.ts';
 import styles from '../kit/ShareSection.module.css';
 import { KindExportSection } from '../features/export/KindExportSection.tsx';
-import { LinkFiles } from '../features/export/LinkFiles.tsx';
+import { ShareChoices } from '../kit/ShareChoices.tsx';
 import { addStepParameters } from './useViewAddress.ts';
-import type { LinkChoices } from '#app/project/link-contents.ts';
+import { type Choices, DEFAULT_CHOICES } from '#app/sharing/choices.ts';
 import { lessonLink } from '#app/lessons/link.ts';
 import { useHasSheet, useSheet } from '#app/state/sheet.ts';
 import { useCluster } from '#app/state/clusters/current.ts';
 
-type Link = ({ readonly address: string } & Partial<Omit<SharedLink, 'address'>>) | { readonly problem: string } | undefined;
+type Link = { readonly address: string; readonly shared?: SharedLink } | { readonly problem: string } | undefined;
 
 const addressOf = (link: Link): string | undefined => (link && 'address' in link ? link.address : undefined);
 
+interface MadeLink {
+  readonly link: Link;
+  readonly choices: Choices;
+  readonly isSheetAtStart: boolean;
+}
+
 /** Creates the link on mount, so that it captures the moment on screen, and again for other choices. */
-function useLink(choices: LinkChoices, isSheetAtStart: boolean): Link {
-  const [link, setLink] = useState<Link>();
+function useLink(choices: Choices, isSheetAtStart: boolean): { readonly link: Link; readonly last: SharedLink | undefined } {
+  const [made, setMade] = useState<MadeLink>();
   useEffect(() => {
-    let current = true;
-    shareCluster(choices, isSheetAtStart).then(
-      ({ address, ...names }) => {
-        addStepParameters(address);
-        if (current) setLink({ address: address.href, ...names });
-      },
-      (error: unknown) => {
-        if (current) setLink({ problem: reasonOf(error) });
-      },
+    let isCurrent = true;
+    const show = (link: Link): void => {
+      if (isCurrent) setMade({ link, choices, isSheetAtStart });
+    };
+    shareCluster(choices, addStepParameters, isSheetAtStart).then(
+      (shared) => show({ address: shared.address.href, shared }),
+      (error: unknown) => show({ problem: reasonOf(error) }),
     );
     return () => {
-      current = false;
+      isCurrent = false;
     };
   }, [choices, isSheetAtStart]);
-  return link;
+
+  // The link for earlier choices may hold what the user has just taken out.
+  const isCurrent = made?.choices === choices && made.isSheetAtStart === isSheetAtStart;
+  return { link: isCurrent ? made.link : undefined, last: made?.link && 'address' in made.link ? made.link.shared : undefined };
 }
 
 /** Returns what a file hands out. A lecture outlasts the cluster that is open in it. */
-function useHandout(address: string | undefined, shared: 'cluster' | 'lesson' | 'sheet'): Handout | undefined {
-  const lecture = useLecture((state) => state.lecture);
+function useHandout(
+  address: string | undefined,
+  shared: 'cluster' | 'lesson' | 'sheet',
+  lecture: SharedLecture | undefined,
+): Handout | undefined {
   const sheet = useSheet((state) => state.saved);
-  if (!lecture) return address === undefined ? undefined : { link: new URL(address), name: shared, pictures: picturesOf([{ sheet }]) };
+  if (lecture) return lecture.handout;
+  return address === undefined ? undefined : { link: new URL(address), name: shared, pictures: picturesOf([{ sheet }]) };
+}
 
-  const link = pageAddress();
-  writeLecture(link, lecture);
-  return { link, name: `lecture${lecture.readyId ? `-${lecture.readyId}` : ''}`, pictures: picturesOfLecture(lecture) };
+function saveFile(shared: SharedLink): void {
+  import('../actions/session/download-shared.ts').then(({ downloadShared }) => downloadShared(shared)).catch(reportFailure);
 }
 
 function LinkLine({ link, handout }: { readonly link: Link; readonly handout: Handout | undefined }): React.JSX.Element {
@@ -69,6 +79,7 @@ function LinkLine({ link, handout }: { readonly link: Link; readonly handout: Ha
         {t('share.failed', { reason: link.problem })}
       </p>
     );
+  if (isOnDisk && !handout) return <p className={styles['note']}>{t('share.preparing')}</p>;
   if (isOnDisk && handout)
     return (
       <Button look="primary" icon="download" data-testid="share-link-file" onClick={() => void saveLinkFile(handout).catch(reportFailure)}>
@@ -149,34 +160,39 @@ function LessonChoice({ of, links, chosen, onChoose }: LessonChoiceProps): React
 
 /** Shares the current session as a link, file, embed or image, or a chapter as a video. */
 export function ShareDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
-  const { t } = useTranslation(['shell', 'work', 'sharing']);
+  const { t } = useTranslation(['shell', 'sharing']);
   const lesson = useCluster(({ info }) => info?.lesson);
   const [choices, setChoices] = useState(DEFAULT_CHOICES);
   const hasSheet = useHasSheet();
   const [chosen, setChosen] = useState<Choice>(hasSheet ? 'fromStart' : 'whereIAm');
-  const sessionLink = useLink(choices, hasSheet && chosen === 'fromStart');
+  const { link: sessionLink, last } = useLink(choices, hasSheet && chosen === 'fromStart');
   const lessonStart = useMemo(() => lesson && { address: lessonLink(lesson).href }, [lesson]);
   const links = { whereIAm: sessionLink, fromStart: lessonStart ?? sessionLink };
   const link: Link = links[chosen];
   const address = addressOf(link);
   const shared = lesson ? 'lesson' : hasSheet ? 'sheet' : undefined;
   const texts = shared ? (`share.${shared}` as const) : 'share';
-  const handout = useHandout(address, shared ?? 'cluster');
-  const hasLecture = useLecture(({ lecture }) => lecture !== undefined);
+  const given = useLecture((state) => state.lecture);
+  const lecture = useSharedLecture(given, `lecture${given?.readyId ? `-${given.readyId}` : ''}`, choices);
+  const handout = useHandout(address, shared ?? 'cluster', lecture);
+  const results = [...(last && link === sessionLink ? [last] : []), ...(lecture?.results ?? [])];
+  const cluster = link && 'address' in link ? link.shared : undefined;
   const title = isOnDisk && !shared ? t('sharing:linkFile.title') : t(`${texts}.title`);
   const explain = isOnDisk ? t('sharing:linkFile.explain') : t(`${texts}.explain`);
   return (
     <Dialog open onClose={onClose} title={title} explain={explain} testId="share-dialog">
       {shared && <LessonChoice of={shared} links={links} chosen={chosen} onChoose={setChosen} />}
       <LinkLine link={link} handout={handout} />
-      {link && 'address' in link && <LinkFiles {...link} choices={choices} onChange={setChoices} />}
-      <div className={styles['file']}>
-        <p className={styles['note']}>{t('work:files.sessionHint')}</p>
-        <Button look="outlined" icon="download" data-testid="share-download" onClick={() => download((files) => files.downloadSession())}>
-          {t('work:files.downloadSession')}
-        </Button>
-      </div>
-      <OneFileSection open={hasLecture ? 'lecture' : (shared ?? 'cluster')} handout={handout} />
+      <ShareChoices results={results} choices={choices} onChange={setChoices} />
+      {cluster && (
+        <div className={styles['file']}>
+          <p className={styles['note']}>{t('sharing:files.downloadExplain')}</p>
+          <Button look="outlined" icon="download" data-testid="share-download" onClick={() => saveFile(cluster)}>
+            {t('sharing:files.download')}
+          </Button>
+        </div>
+      )}
+      <OneFileSection open={lecture ? 'lecture' : (shared ?? 'cluster')} handout={handout} />
       <KindExportSection />
       {address !== undefined && !isOnDisk && <EmbedSection link={address} />}
       <ExportSection />

@@ -39,13 +39,13 @@ import { failureText, takeFailure } from '../actions/session/failures.ts';
 import { reportReplayProblems } from '../actions/session/replay-problems.ts';
 import { BARE_MACHINES_OPTION } from '#lib/kubernetes/bare-machines.ts';
 import { CONTROL_PLANES_OPTION } from '#lib/kubernetes/control-plane.ts';
+import { DEFAULT_CHOICES } from '#app/sharing/choices.ts';
 import { editClusterAddress } from '#app/state/address.ts';
 import { openAddress, openPastedLink } from './open-address.ts';
 import { reportFailure as reportError } from '../actions/files/actions.ts';
 
 async function share(): Promise<string> {
-  const { address } = await (await import('../actions/session/share.ts')).shareCluster();
-  addStepParameters(address);
+  const { address } = await (await import('../actions/session/share.ts')).shareCluster(DEFAULT_CHOICES, addStepParameters);
   return address.href;
 }
 

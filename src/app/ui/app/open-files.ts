@@ -18,6 +18,7 @@ import { startDemo } from '../actions/demos/present.ts';
 import { LINK_FILE_EXTENSION, LINK_FILE_FORMAT } from '#app/state/files/link-file.ts';
 import type { SessionFile } from '#app/state/files/session-file.ts';
 import { mainSheetOf, readDeck, withSheetFiles } from '#app/project/open/sheets.ts';
+import { reportStandIns } from '../actions/session/links.ts';
 import { openListing } from '#app/project/open/open.ts';
 
 const LIMITS = { fileMb: MAX_FILE_MB, totalMb: MAX_TOTAL_MB, files: MAX_FILES };
@@ -35,6 +36,7 @@ async function openClusters([first, ...others]: SessionFile['clusters']): Promis
   const outcome = await importCluster(session, { ...about, origin: 'file' });
   if (outcome === 'opened' && about.lesson) await (await import('../actions/start-lesson.ts')).restoreLessonFiles(about);
   if (outcome === 'opened' && session.demo?.marks.length && !session.demo.prepared) await startDemo();
+  if (outcome === 'opened' && session.hasStandIns) reportStandIns();
 }
 
 async function addSessionFiles(files: SessionFile['files'], lesson: LessonProgress | undefined): Promise<void> {

@@ -1,35 +1,45 @@
+import './texts/sharing.ts';
+import { useTranslation } from 'react-i18next';
 import styles from './FileChoice.module.css';
 
-interface Props {
-  readonly label: string;
-  readonly explain: string;
+interface Choice {
   readonly names: readonly string[];
-  readonly separator?: string;
-  readonly isChecked: boolean;
-  readonly testId: string;
-  /** Without it, the files are always included. */
+  readonly isChecked?: boolean;
+  /** Without it, the list has no checkbox. */
   readonly onChange?: (isChecked: boolean) => void;
 }
 
-/** A checkbox that adds the listed files to something that leaves the browser. Without files, it is not shown. */
+interface Props extends Choice {
+  readonly label: string;
+  readonly explain?: string;
+  readonly separator?: string;
+  readonly testId: string;
+}
+
+/** Lists files that leave the browser, or has a checkbox that adds them. Without files, it is not shown. */
 export function FileChoice({ label, explain, names, separator = '   ', isChecked, testId, onChange }: Props): React.ReactNode {
   if (names.length === 0) return null;
   return (
     <div className={styles['choice']}>
-      <label>
-        <input
-          type="checkbox"
-          checked={isChecked}
-          disabled={!onChange}
-          data-testid={testId}
-          onChange={({ target }) => onChange?.(target.checked)}
-        />
-        {label}
-      </label>
-      <p>{explain}</p>
+      {onChange ? (
+        <label>
+          <input type="checkbox" checked={isChecked} data-testid={testId} onChange={({ target }) => onChange(target.checked)} />
+          {label}
+        </label>
+      ) : (
+        <strong>{label}</strong>
+      )}
+      {explain !== undefined && <p>{explain}</p>}
       <pre tabIndex={0} data-testid={`${testId}-names`}>
         {names.join(separator)}
       </pre>
     </div>
   );
+}
+
+/** Lists the places of the secret values, and never the values, because the screen may be projected. */
+export function SecretValuesChoice(choice: Choice): React.JSX.Element {
+  const { t } = useTranslation('sharing');
+  const explain = t(choice.isChecked ? 'files.secretsIncluded' : 'files.secretsReplaced');
+  return <FileChoice label={t('files.secrets')} explain={explain} testId="share-secrets" {...choice} />;
 }

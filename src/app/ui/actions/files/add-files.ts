@@ -3,7 +3,7 @@ import type { SavedFile } from '#app/state/files/saved-files.ts';
 import { noteTextsInFile } from '#app/state/on-disk.ts';
 import { inFreeFolders } from '#app/project/opening.ts';
 import { projectOf } from '#app/project/paths.ts';
-import { isToolRole, roleOf } from '#app/project/roles.ts';
+import { isToolRole, isYaml, roleOf } from '#app/project/roles.ts';
 import { applyTargets } from '#app/project/targets.ts';
 import { foldEditor } from '../layout.ts';
 import { activateFile, flushEdits, showFile, useFiles } from './files.ts';
@@ -15,7 +15,8 @@ export function firstToShow(files: readonly SavedFile[]): SavedFile | undefined 
   if (project === undefined) return files[0];
   const [target] = applyTargets(project, files);
   const chart = files.find((file) => roleOf(file, files) === 'helmChart');
-  return target?.files[0] ?? chart ?? files.find((file) => isToolRole(roleOf(file, files))) ?? files[0];
+  const manifest = target?.files.find(({ name }) => isYaml(name)) ?? target?.files[0];
+  return manifest ?? chart ?? files.find((file) => isToolRole(roleOf(file, files))) ?? files[0];
 }
 
 /** Adds files and returns their names. Nothing is overwritten: a file or a project whose name is taken gets a number. */

@@ -12,7 +12,9 @@ import { showWholeScene } from '../demos/scene.ts';
 import type { ChapterScene, FileText, SavedSession } from '#protocol/index.ts';
 import { activateFile, addFile, useFiles, fileNamed, writeFile } from '../files/files.ts';
 import { filesLoaded } from '../files/persistence.ts';
-import { notify } from '../../kit/notices.ts';
+import { notify, notifyUntilRead } from '../../kit/notices.ts';
+import { usePreferences } from '../../kit/preferences.ts';
+import { isEmbedded } from '#app/state/embed.ts';
 import { type SavedFile, checkFiles } from '#app/state/files/saved-files.ts';
 
 const LINK_PREFIX = '#s=';
@@ -89,8 +91,15 @@ export function reportBadLink(problem: LinkProblem): void {
   notify(i18next.t(`link.${problem}`, { ns: 'errors' }), { kind: 'problem' });
 }
 
+/** On a projector or in an embed, the notice goes by itself, because it covers the title. */
+export function reportStandIns(): void {
+  const text = i18next.t('standIns', { ns: 'errors' });
+  if (isEmbedded || usePreferences.getState().presenter) notify(text);
+  else notifyUntilRead({ kind: 'done', text });
+}
+
 const lastFiles = ({ inputs }: SavedSession): readonly SavedFile[] =>
-  inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files : [])).slice(-1);
+  inputs.flatMap(({ input }) => (input.type === 'kubectl' ? input.files.filter(({ text }) => text !== '') : [])).slice(-1);
 
 /** Shows the file that the session applied last. The user's own files stay. */
 export async function showLastFile(session: SavedSession): Promise<void> {
@@ -117,6 +126,7 @@ export async function openLink({ session, files, whatIf, scene, stop: _stop, ...
   else if (files?.length) await (await import('../files/add-files.ts')).addToEditor(files);
   else await showLastFile(session);
 
+  if (session.hasStandIns) reportStandIns();
   if (scene) showWholeScene(scene);
   if (whatIf !== undefined) (await import('./open-what-if.ts')).openLinkedWhatIf(whatIf);
   return outcome;

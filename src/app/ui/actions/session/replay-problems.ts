@@ -17,7 +17,8 @@ function noticeOf(problem: ReplayProblem): Notice {
   if (problem.isLink) return { kind: 'problem', text: t('replay.linkFailed') };
   const copy = async (): Promise<void> => {
     try {
-      await copyText((await linkTo(problem.session)).href);
+      const { filterUnplayable } = await import('#app/sharing/bug-report.ts');
+      await copyText((await linkTo(filterUnplayable(problem.session))).href);
       notify(i18next.t('copied', { ns: 'shell' }));
     } catch {
       notifyUntilRead({ kind: 'problem', text: t('replay.copyFailed'), action });

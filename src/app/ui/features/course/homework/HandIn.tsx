@@ -18,7 +18,8 @@ async function attemptFile(student: string, progress: LessonProgress): Promise<F
   writeStored(STUDENT, student);
   const recording = progress.assigned?.recording ?? useCluster.getState().info?.id;
   const name = `${student}-${progress.id.split('.')[0]}${ATTEMPT_EXTENSION}`;
-  return { name, text: formatAttempt({ student, progress, session: await world.save(), recording }) };
+  const [session, { filterAttempt }] = await Promise.all([world.save(), import('#app/ui/actions/session/filter-work.ts')]);
+  return { name, text: formatAttempt(await filterAttempt({ student, progress, session, recording })) };
 }
 
 export function HandIn(): React.JSX.Element {

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import { type Assignment, assignedLessonId } from '#app/lessons/homework/assignment.ts';
+import type { Attempt } from '#app/lessons/homework/attempt.ts';
 import { formatHandIn } from '#app/marking/hand-in.ts';
 import { hasChecklist, marksAvailable } from '#app/marking/marker.ts';
 import { clustersOf, collectAttempts, furthest, tasksDone } from '#app/lessons/homework/own-work.ts';
@@ -29,7 +30,10 @@ interface Props {
 async function handInFile(assignment: Assignment): Promise<FileText> {
   const name = useStudent.getState().name.trim();
   const number = cleanNumber(useStudent.getState().number);
-  const attempts = await collectAttempts(assignment, name);
+  const { filterAttempt } = await import('#app/ui/actions/session/filter-work.ts');
+  const attempts: (Attempt | undefined)[] = [];
+  for (const attempt of await collectAttempts(assignment, name)) attempts.push(attempt && (await filterAttempt(attempt)));
+
   return {
     name: `${number}-${name}-${assignment.title}.json`,
     text: formatHandIn({ name, number, handedInAt: Date.now(), assignment, attempts }),

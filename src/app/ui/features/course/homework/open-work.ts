@@ -41,7 +41,10 @@ async function openCopy({ key }: Work, name: string): Promise<Attempt | undefine
   return attempt;
 }
 
-const offerReturn = (text: string): void => notify(text, { action: { label: t('backToMarks'), run: () => openLessonMenu('homework') } });
+function offerReturn(text: string, { session }: Attempt): void {
+  const sentences = session.hasStandIns ? `${text} ${i18next.t('standIns', { ns: 'errors' })}` : text;
+  notify(sentences, { action: { label: t('backToMarks'), run: () => openLessonMenu('homework') } });
+}
 
 async function seekTo({ position, atUs }: Moment): Promise<void> {
   if (position !== useWorld.getState().model.position) await world.seek({ position });
@@ -87,7 +90,7 @@ export async function openWork(work: Work, name: string, place?: MarkPlace): Pro
 
   // The editor has the teacher's own files, which could be taken for the student's.
   chooseTool('terminal');
-  offerReturn(t('opened', { name }));
+  offerReturn(t('opened', { name }), attempt);
   await showMarks(work, attempt, name, place);
 }
 
@@ -99,6 +102,6 @@ export async function openTypical({ typical, lesson, place }: Miss): Promise<voi
 
   await showLastFile(attempt.session);
   chooseTool(lesson.files.length > 0 ? 'editor' : 'terminal');
-  offerReturn(t('summary.typicalOpened'));
+  offerReturn(t('summary.typicalOpened'), attempt);
   await showMarks(typical, attempt, name, place);
 }

@@ -1,21 +1,23 @@
 // What a teacher can present: the ready lectures, and the one list of demos, from which they tick and order a lecture of their own.
 import '../../../kit/texts/demos.ts';
-import { type ReactNode, useMemo } from 'react';
+import { type ReactNode, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isOnDisk } from '#app/state/address.ts';
 import { type Outline, topicsIn } from '#app/explainers/outline.ts';
-import { ENTRIES_MAX, picturesOfLecture, writeLecture } from '#app/lectures/link.ts';
+import { ENTRIES_MAX } from '#app/lectures/link.ts';
 import { type Lecture, READY_LECTURE_IDS, READY_MINUTES, type ReadyLectureId, readyLecture } from '#app/lectures/lecture.ts';
-import { pageAddress } from '#app/state/reading.ts';
+import { DEFAULT_CHOICES } from '#app/sharing/choices.ts';
 import { closeLessonMenu } from '../../../actions/course-menu.ts';
 import { reportFailure } from '../../../actions/files/actions.ts';
 import { type Handout, saveOneFile, shareLink } from '../../../actions/files/hand-out.ts';
+import { useSharedLecture } from '../../../actions/session/useSharedLecture.ts';
 import { Button, IconButton } from '../../../kit/Button.tsx';
 import { Menu, MenuItem } from '../../../kit/Menu.tsx';
 import { OneFileButton } from '../../../kit/OneFileButton.tsx';
 import { Chapters } from '../../../kit/outline/Chapters.tsx';
 import { TickContext, useOutlineSetting } from '../../../kit/outline/context.ts';
 import { PageOutline } from '../../../kit/outline/PageOutline.tsx';
+import { ShareChoices } from '../../../kit/ShareChoices.tsx';
 import { useResolved } from '../../../kit/useResolved.ts';
 import { type OwnMaterials, isAvailable, lectureOf, loadOwnMaterials, swapInDraft, toggleInDraft, useDraft } from './draft.ts';
 import styles from './LectureChooser.module.css';
@@ -24,9 +26,9 @@ import { printLecture } from './print.ts';
 
 const NO_MATERIALS: OwnMaterials = new Map();
 
-function start(lecture: Lecture): void {
+function start(lecture: Lecture, { link }: Handout): void {
   closeLessonMenu();
-  import('./play.ts').then(({ startLecture }) => startLecture(lecture)).catch(reportFailure);
+  import('./play.ts').then(({ startLecture }) => startLecture(lecture, link)).catch(reportFailure);
 }
 
 interface LectureProps {
@@ -39,58 +41,63 @@ function Actions({ lecture, outline, title }: LectureProps & { readonly title: s
   const id = lecture.readyId ?? 'own';
   const minutes = lecture.readyId ? READY_MINUTES : lecture.entries.reduce((sum, entry) => sum + minutesOfEntry(entry, outline), 0);
 
-  function handout(): Handout {
-    const link = pageAddress();
-    writeLecture(link, lecture);
-    return { link, name: title, pictures: picturesOfLecture(lecture) };
+  const [choices, setChoices] = useState(DEFAULT_CHOICES);
+  const { results = [], whenReady } = useSharedLecture(lecture, title, choices) ?? {};
+
+  async function withHandout(action: (handout: Handout) => unknown): Promise<void> {
+    if (whenReady) await action(await whenReady());
   }
 
   return (
-    <div className={styles['actions']}>
-      <Button
-        look="primary"
-        icon="play"
-        aria-label={t('lecture.startNamed', { title })}
-        data-testid={`lecture-${id}`}
-        onClick={() => start(lecture)}
-      >
-        {t('start')}
-      </Button>
-      <span>{t('lecture.minutes', { minutes })}</span>
-      <Menu
-        align="end"
-        trigger={<Button square icon="print" aria-label={t('lecture.printNamed', { title })} data-testid={`lecture-print-${id}`} />}
-      >
-        <MenuItem testId="lecture-plan" onSelect={() => printLecture(lecture, 'plan')}>
-          {t('lecture.plan')}
-        </MenuItem>
-        <MenuItem testId="lecture-worksheet" onSelect={() => printLecture(lecture, 'worksheet')}>
-          {t('lecture.worksheet')}
-        </MenuItem>
-      </Menu>
-      <IconButton
-        icon="share"
-        label={t(isOnDisk ? 'sharing:linkFile.save' : 'lecture.copyLink')}
-        data-testid={`lecture-link-${id}`}
-        onClick={() => void shareLink(handout(), t('lecture.copied')).catch(reportFailure)}
-      />
-      <OneFileButton
-        label={t('sharing:oneFile.saveNamed', { title })}
-        testId={`lecture-one-file-${id}`}
-        save={(onProgress) => saveOneFile(handout(), onProgress)}
-      />
-    </div>
+    <>
+      <ShareChoices results={results} choices={choices} onChange={setChoices} hasFileList={false} />
+      <div className={styles['actions']}>
+        <Button
+          look="primary"
+          icon="play"
+          aria-label={t('lecture.startNamed', { title })}
+          data-testid={`lecture-${id}`}
+          onClick={() => void withHandout((handout) => start(lecture, handout)).catch(reportFailure)}
+        >
+          {t('start')}
+        </Button>
+        <span>{t('lecture.minutes', { minutes })}</span>
+        <Menu
+          align="end"
+          trigger={<Button square icon="print" aria-label={t('lecture.printNamed', { title })} data-testid={`lecture-print-${id}`} />}
+        >
+          <MenuItem testId="lecture-plan" onSelect={() => printLecture(lecture, 'plan')}>
+            {t('lecture.plan')}
+          </MenuItem>
+          <MenuItem testId="lecture-worksheet" onSelect={() => printLecture(lecture, 'worksheet')}>
+            {t('lecture.worksheet')}
+          </MenuItem>
+        </Menu>
+        <IconButton
+          icon="share"
+          label={t(isOnDisk ? 'sharing:linkFile.save' : 'lecture.copyLink')}
+          data-testid={`lecture-link-${id}`}
+          onClick={() => void withHandout((handout) => shareLink(handout, t('lecture.copied'))).catch(reportFailure)}
+        />
+        <OneFileButton
+          label={t('sharing:oneFile.saveNamed', { title })}
+          testId={`lecture-one-file-${id}`}
+          save={(onProgress) => withHandout((handout) => saveOneFile(handout, onProgress))}
+        />
+      </div>
+    </>
   );
 }
 
 function ReadyLecture({ id, outline }: { readonly id: ReadyLectureId; readonly outline: Outline }): React.JSX.Element {
   const { t } = useTranslation('demos');
   const title = t(`lecture.ready.${id}.title`);
+  const lecture = useMemo(() => readyLecture(id), [id]);
   return (
     <li className={styles['lecture']}>
       <strong>{title}</strong>
       <p>{t(`lecture.ready.${id}.about`)}</p>
-      <Actions lecture={readyLecture(id)} outline={outline} title={title} />
+      <Actions lecture={lecture} outline={outline} title={title} />
     </li>
   );
 }
@@ -104,6 +111,7 @@ interface OwnProps {
 function OwnLecture({ ids, materials, outline }: OwnProps & { readonly outline: Outline }): ReactNode {
   const { t } = useTranslation('demos');
   const { language } = useOutlineSetting();
+  const lecture = useMemo(() => lectureOf(ids, materials), [ids, materials]);
   if (ids.length === 0) return undefined;
 
   const titleOf = (id: string): string =>
@@ -134,7 +142,7 @@ function OwnLecture({ ids, materials, outline }: OwnProps & { readonly outline: 
         ))}
       </ol>
       {ids.length > ENTRIES_MAX && <p role="alert">{t('lecture.link.tooMany', { total: ids.length, limit: ENTRIES_MAX })}</p>}
-      <Actions lecture={lectureOf(ids, materials)} outline={outline} title={t('lecture.own')} />
+      <Actions lecture={lecture} outline={outline} title={t('lecture.own')} />
     </section>
   );
 }

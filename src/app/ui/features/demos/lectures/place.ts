@@ -6,6 +6,7 @@ import { type SharedStop, checkSharedStop } from '#app/state/saved-demo.ts';
 import { readStored, writeStored } from '#app/state/storage.ts';
 
 const KEY = 'lecture.place';
+const OWN_FRAGMENT_KEY = 'lecture.own';
 
 interface Place {
   readonly index: number;
@@ -49,4 +50,14 @@ export function storedPlace(lecture: Lecture): Place | undefined {
     clusterIds: clusterIds as Place['clusterIds'],
     stop: checkSharedStop(stop),
   };
+}
+
+/** The address has the lecture as it is shared. This tab keeps the teacher's own, with its secret values, for a reload. */
+export function keepOwnFragment(shared: string, own: string): void {
+  writeStored(OWN_FRAGMENT_KEY, shared === own ? undefined : `${shared} ${own}`, 'tab');
+}
+
+export function ownFragmentOf(fragment: string): string {
+  const [shared, own = fragment] = readStored(OWN_FRAGMENT_KEY, 'tab')?.split(' ') ?? [];
+  return shared === fragment ? own : fragment;
 }

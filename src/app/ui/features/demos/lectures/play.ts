@@ -31,7 +31,7 @@ import { dismissNotice, notify, notifyUntilRead, reasonOf } from '../../../kit/n
 import { setPreference } from '../../../kit/preferences.ts';
 import { recordInBackground } from '../open.ts';
 import { loadEntryExplainer, slidesOf } from './entries.ts';
-import { storePlace, storedPlace } from './place.ts';
+import { keepOwnFragment, ownFragmentOf, storePlace, storedPlace } from './place.ts';
 
 /** The recordings of the entries by their indexes, and the words of the site in them. */
 const recordings = new Map<number, Promise<SavedSession>>();
@@ -250,19 +250,23 @@ async function begin(lecture: Lecture, isReloaded: boolean): Promise<OpenOutcome
   return outcome;
 }
 
-/** Presents a lecture from its start. */
-export async function startLecture(lecture: Lecture): Promise<void> {
+/** Presents a lecture from its start. The address, which anybody may copy, becomes that of its `shared` link. */
+export async function startLecture(lecture: Lecture, shared: URL): Promise<void> {
   showDemoDialog(undefined);
   setPreference('presenter', true);
   if ((await begin(lecture, false)) !== 'opened') return;
 
-  editClusterAddress((address) => writeLecture(address, lecture));
+  editClusterAddress((address) => {
+    writeLecture(address, lecture);
+    keepOwnFragment(shared.hash, address.hash);
+    address.hash = shared.hash;
+  });
   carryPictures(picturesOfLecture(lecture));
 }
 
 /** Opens the lecture of the page's address. After a reload it goes on where it was. */
 export async function openAddressedLecture(address: URL): Promise<OpenOutcome> {
-  const lecture = readLecture(address);
+  const lecture = readLecture({ searchParams: address.searchParams, hash: ownFragmentOf(address.hash) });
   if ('problem' in lecture) {
     const text = i18next.t(`lecture.link.${lecture.problem}`, { ns: 'demos', id: lecture.id ?? '', ids: READY_LECTURE_IDS.join(', ') });
     notifyUntilRead({ kind: 'problem', text });

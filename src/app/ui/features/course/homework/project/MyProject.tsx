@@ -1,6 +1,6 @@
-import { useEffect, useMemo } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatProjectHandIn, handInFilesOf, packProject, quotedLines } from '#app/marking/projects/hand-in.ts';
+import { formatProjectHandIn, quotedLines } from '#app/marking/projects/hand-in.ts';
 import type { ProjectAssignment } from '#app/marking/projects/rubric.ts';
 import { projectProblemText } from '#app/marking/projects/words.ts';
 import { cleanNumber } from '#app/lessons/homework/text.ts';
@@ -8,13 +8,14 @@ import type { Project } from '#app/project/project.ts';
 import type { FileText } from '#protocol/index.ts';
 import { reportFailure } from '#app/ui/actions/files/actions.ts';
 import { Button } from '#app/ui/kit/Button.tsx';
-import { FileChoice } from '#app/ui/kit/FileChoice.tsx';
+import { FileChoice, SecretValuesChoice } from '#app/ui/kit/FileChoice.tsx';
+import type { PackedProject } from '#app/marking/projects/pack.ts';
 import course from '../../Course.module.css';
 import { useStudent } from '../assignments.ts';
 import { SendButtons } from '../SendButtons.tsx';
 import { StudentField } from '../StudentField.tsx';
 import { closeProjectAssignment, openChecklist } from './assignments.ts';
-import { checkOwnProject, isChecked, setHasReferenced, useOwnFiles, useOwnProject } from './own-project.ts';
+import { checkOwnProject, isChecked, setHasSecretValues, useOwnFiles, useOwnProject } from './own-project.ts';
 import styles from './Project.module.css';
 import { Score } from './Score.tsx';
 import { useProjectWording } from './wording.ts';
@@ -31,20 +32,17 @@ function handInFile(assignment: ProjectAssignment, project: Project, result: Pro
   };
 }
 
-/** Lists everything of the project that the hand-in holds, and asks about the files that it does not take by itself. */
-function Contents({ files, project }: { readonly files: readonly FileText[]; readonly project: Project }): React.JSX.Element {
+/** Lists everything of the project that the hand-in holds. */
+function Contents({ project, report }: PackedProject): React.JSX.Element {
   const { t } = useTranslation('projectHomework');
-  const hasReferenced = useOwnProject((state) => state.hasReferenced);
-  const { manifests, referenced, excerpts } = useMemo(() => handInFilesOf(files), [files]);
-  const commands = hasReferenced ? [] : excerpts.flatMap(({ text }) => text.trim().split('\n'));
+  const hasSecretValues = useOwnProject((state) => state.hasSecretValues);
   const lines = quotedLines(project);
   return (
     <>
       <FileChoice
-        label={t('handIn.manifests', { total: manifests.length })}
+        label={t('handIn.manifests', { total: report.sentNames.length })}
         explain={t('handIn.manifestsExplain')}
-        names={manifests.map(({ name }) => name)}
-        isChecked
+        names={report.sentNames}
         testId="project-manifests"
       />
       <FileChoice
@@ -52,25 +50,9 @@ function Contents({ files, project }: { readonly files: readonly FileText[]; rea
         explain={t('handIn.linesExplain')}
         names={lines.map(({ file, line, text }) => `${file}:${line + 1}: ${text.trim()}`)}
         separator={'\n'}
-        isChecked
         testId="project-lines"
       />
-      <FileChoice
-        label={t('handIn.commands', { total: commands.length })}
-        explain={t('handIn.commandsExplain')}
-        names={commands}
-        separator={'\n'}
-        isChecked
-        testId="project-commands"
-      />
-      <FileChoice
-        label={t('handIn.referenced', { total: referenced.length })}
-        explain={t('handIn.referencedExplain')}
-        names={referenced.map(({ name }) => name)}
-        isChecked={hasReferenced}
-        testId="project-referenced"
-        onChange={(isChecked) => setHasReferenced(isChecked)}
-      />
+      <SecretValuesChoice names={report.secretNames} isChecked={hasSecretValues} onChange={setHasSecretValues} />
     </>
   );
 }
@@ -119,9 +101,9 @@ function HandInFields({
   const { t } = useTranslation(['projectHomework', 'homework']);
   const wording = useProjectWording();
   const state = useOwnProject();
-  const project = useMemo(() => packProject(files, state.hasReferenced), [files, state.hasReferenced]);
-  useEffect(() => checkOwnProject(assignment), [assignment, project]);
+  useEffect(() => checkOwnProject(assignment), [assignment, files, state.hasSecretValues]);
 
+  const packed = isChecked(state, assignment, files) && !state.isPacking ? state.packed : undefined;
   const result = isChecked(state, assignment, files) && !state.isChecking ? state.result : undefined;
   return (
     <>
@@ -129,17 +111,19 @@ function HandInFields({
         {t('handIn.points')} <Score rubric={assignment.rubric} entry={{ result }} />
       </p>
       {typeof result === 'string' && <p className={styles['problem']}>{projectProblemText(result, wording)}</p>}
-      <Contents files={files} project={project} />
+      {state.packed && <Contents {...state.packed} />}
       <div className={course['row']}>
         <StudentField field="name" testId="project-hand-in-name" />
         <StudentField field="number" testId="project-hand-in-number" />
       </div>
       <div className={course['row']}>
-        <SendButtons
-          testId="project-hand-in"
-          label={t('homework:assignment.download')}
-          makeFile={() => Promise.resolve(handInFile(assignment, project, result))}
-        />
+        {packed && (
+          <SendButtons
+            testId="project-hand-in"
+            label={t('homework:assignment.download')}
+            makeFile={() => Promise.resolve(handInFile(assignment, packed.project, result))}
+          />
+        )}
       </div>
     </>
   );

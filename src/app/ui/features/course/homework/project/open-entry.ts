@@ -22,6 +22,7 @@ import { filesLoaded } from '#app/ui/actions/files/persistence.ts';
 import { showEditor } from '#app/ui/actions/layout.ts';
 import { showLessonView } from '#app/ui/actions/lesson-view.ts';
 import { followCluster } from '#app/ui/actions/start-lesson.ts';
+import { reportStandIns } from '#app/ui/actions/session/links.ts';
 import { notify } from '#app/ui/kit/notices.ts';
 import { inUnusedFolder, removeMarkedFiles, showMarkedFiles } from './marked-files.ts';
 import { entryWithKey, projectStorage } from './tables.ts';
@@ -120,6 +121,7 @@ export async function openEntry(id: string, key: string, check?: ProjectCheck): 
   closeLessonMenu();
   showMarkedFiles(project.files);
   showRubric(id, key);
+  if (project.hasStandIns) reportStandIns();
 
   const first = fileNamed(firstToShow(project.files)?.name ?? '');
   if (first) activateFile(first.id);

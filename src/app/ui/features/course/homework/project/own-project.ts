@@ -1,7 +1,7 @@
 // The student's side of a project assignment. Their points come from the teacher's marker, given exactly what they would hand in.
 import { useMemo } from 'react';
 import { create } from 'zustand';
-import { packProject } from '#app/marking/projects/hand-in.ts';
+import { type PackedProject, packFiles } from '#app/marking/projects/pack.ts';
 import type { ProjectEntry } from '#app/marking/projects/marks.ts';
 import type { ProjectAssignment } from '#app/marking/projects/rubric.ts';
 import { ProjectWorker } from './project-worker.ts';
@@ -15,19 +15,21 @@ import { isMarkedFile } from './marked-files.ts';
 interface Subject {
   readonly assignment: ProjectAssignment;
   readonly files: readonly FileText[];
-  /** The student has agreed to hand in the other files that deploying uses. */
-  readonly hasReferenced: boolean;
+  readonly hasSecretValues: boolean;
 }
 
 interface OwnProjectState {
-  readonly hasReferenced: boolean;
+  readonly hasSecretValues: boolean;
   /** The last check that was started, and its result once it has one. */
   readonly checked?: Subject;
+  /** While `isPacking`, it is that of the check before. */
+  readonly packed?: PackedProject;
+  readonly isPacking?: boolean;
   readonly result?: ProjectEntry['result'];
   readonly isChecking: boolean;
 }
 
-export const useOwnProject = create<OwnProjectState>()(() => ({ hasReferenced: false, isChecking: false }));
+export const useOwnProject = create<OwnProjectState>()(() => ({ hasSecretValues: false, isChecking: false }));
 
 let worker: ProjectWorker | undefined;
 
@@ -46,8 +48,8 @@ export function useOwnFiles(): readonly FileText[] {
   return useMemo(() => ownFiles(files, activeName), [files, activeName]);
 }
 
-export function isChecked({ checked, hasReferenced }: OwnProjectState, { id }: ProjectAssignment, files: readonly FileText[]): boolean {
-  if (checked?.assignment.id !== id || checked.hasReferenced !== hasReferenced || checked.files.length !== files.length) return false;
+export function isChecked({ checked, hasSecretValues }: OwnProjectState, { id }: ProjectAssignment, files: readonly FileText[]): boolean {
+  if (checked?.assignment.id !== id || checked.hasSecretValues !== hasSecretValues || checked.files.length !== files.length) return false;
   return checked.files.every(({ name, text }, index) => name === files[index]?.name && text === files[index].text);
 }
 
@@ -56,11 +58,20 @@ async function check(subject: Subject): Promise<void> {
   const own = (worker = new ProjectWorker());
   useOwnProject.setState(({ checked, result }) => ({
     checked: subject,
+    isPacking: true,
     isChecking: true,
     result: checked?.assignment.id === subject.assignment.id ? result : undefined,
   }));
 
-  const project = packProject(subject.files, subject.hasReferenced);
+  const { files, hasSecretValues } = subject;
+  const planned = await own.run('pack', { files, hasSecretValues });
+  if (worker !== own) return;
+
+  // A project that cannot be planned can still be handed in.
+  const packed = typeof planned === 'object' ? planned : packFiles(files, hasSecretValues);
+  useOwnProject.setState({ packed, isPacking: false });
+
+  const { project } = packed;
   const result = project.files.length > 0 ? await own.run('mark', { rubric: subject.assignment.rubric, project }) : 'noManifests';
   own.close();
   if (worker === own) useOwnProject.setState({ result, isChecking: false });
@@ -71,9 +82,9 @@ export function checkOwnProject(assignment: ProjectAssignment): void {
   const state = useOwnProject.getState();
   const files = ownFiles(useFiles.getState().files, activeFile(useFiles.getState())?.name ?? '');
   const isKnown = isChecked(state, assignment, files) && (state.isChecking || state.result !== 'notDownloaded');
-  if (files.length > 0 && !isKnown) check({ assignment, files, hasReferenced: state.hasReferenced }).catch(reportFailure);
+  if (files.length > 0 && !isKnown) check({ assignment, files, hasSecretValues: state.hasSecretValues }).catch(reportFailure);
 }
 
-export function setHasReferenced(hasReferenced: boolean): void {
-  useOwnProject.setState({ hasReferenced });
+export function setHasSecretValues(hasSecretValues: boolean): void {
+  useOwnProject.setState({ hasSecretValues });
 }
