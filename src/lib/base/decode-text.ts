@@ -1,6 +1,6 @@
 // Decodes a text file to the same string, regardless of which editor or operating system saved it.
 // The two libraries are a large download, so the page imports this module only when it reads a file.
-import { decode } from 'iconv-lite';
+import { decode, encode } from 'iconv-lite';
 import { chardet } from 'jschardet';
 
 export interface DecodedText {
@@ -12,22 +12,31 @@ export interface DecodedText {
 /** Without `utf-16`, which the decoder takes for little-endian, the detector names the byte order. */
 const UNICODE = ['ascii', 'utf-8', 'utf-16-le', 'utf-16-be', 'utf-32', 'utf-32-le', 'utf-32-be'];
 
-/**
- * The other encodings, with the names that editors give them. Code pages for Latin letters, such as Windows-1252, are left out: a manifest
- * is mostly English, so the detector would prefer them to GBK unless it has more than a line of Chinese.
- */
-const WINDOWS_ENCODINGS: Readonly<Record<string, string>> = { gb18030: 'GBK', big5hkscs: 'Big5', cp1251: 'Windows-1251' };
+/** The other encodings, with the names that editors give them. */
+const WINDOWS_ENCODINGS: Readonly<Record<string, string>> = {
+  gb18030: 'GBK',
+  big5hkscs: 'Big5',
+  cp932: 'Shift JIS',
+  cp949: 'EUC-KR',
+  cp1251: 'Windows-1251',
+  cp1252: 'Windows-1252',
+};
 
 /** The encodings among which the detector chooses. Windows writes the names in a ZIP archive in the code pages of DOS. */
 const CANDIDATES = {
-  contents: { includeEncodings: [...UNICODE, ...Object.keys(WINDOWS_ENCODINGS)], noMatchEncoding: 'cp1251' },
+  contents: { includeEncodings: [...UNICODE, ...Object.keys(WINDOWS_ENCODINGS)], noMatchEncoding: 'cp1252' },
   names: { includeEncodings: ['ascii', 'utf-8', 'gb18030', 'big5hkscs', 'cp866', 'cp437'], noMatchEncoding: 'cp437' },
 } as const;
 
+/** Plain ASCII lines are the same in all these encodings, and a manifest has so many that the detector would always choose English. */
+function withoutAsciiLines(bytes: Uint8Array): Uint8Array {
+  const lines = decode(bytes, 'latin1').split('\n');
+  return encode(lines.filter((line) => /[^\t\r -~]/.test(line)).join('\n'), 'latin1');
+}
+
 /** Decodes a file's contents, or the names of files, and leaves the line ends alone. Returns undefined if the bytes are no text, or are cut off. */
 export function decodeCharacters(bytes: Uint8Array, kind: keyof typeof CANDIDATES = 'contents'): DecodedText | undefined {
-  // By default the detector reads only the start, which may be all ASCII.
-  const { encoding } = chardet.detect(bytes, { ...CANDIDATES[kind], compatNames: false, maxBytes: bytes.length + 1 });
+  const { encoding } = chardet.detect(withoutAsciiLines(bytes), { ...CANDIDATES[kind], compatNames: false });
   if (encoding === null) return undefined;
 
   const guessed = WINDOWS_ENCODINGS[encoding];
@@ -52,7 +61,7 @@ const WINDOWS_SCRIPT = /^#!.*\b(?:a|ba|da)?sh\b.*\r\n/;
 /** Decodes a file with `\n` line ends and no byte-order marks. Returns `binary` or `richText` if it is not plain text. */
 export function decodeText(bytes: Uint8Array): DecodedText | 'binary' | 'richText' {
   const decoded = decodeCharacters(bytes);
-  if (!decoded) return 'binary';
+  if (!decoded || decoded.text.startsWith('%PDF-')) return 'binary';
   if (decoded.text.startsWith(String.raw`{\rtf`)) return 'richText';
 
   // `copy a.yaml+b.yaml` on Windows appends Ctrl+Z, and concatenating files leaves their BOMs at the start of lines. Remove both.

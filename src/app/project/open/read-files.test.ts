@@ -49,10 +49,16 @@ describe('decoding', () => {
   test.each([
     ['GBK', '欢迎光临图书馆，今天照常开放'],
     ['Big5', '歡迎光臨圖書館，今天照常開放'],
+    ['Shift JIS', '図書館へようこそ、今日も開いています'],
+    ['EUC-KR', '도서관에 오신 것을 환영합니다'],
     ['Windows-1251', 'Добро пожаловать в нашу библиотеку'],
   ])('reads a manifest in %s', (guessed, greeting) => {
     const text = `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: site\ndata:\n  greeting: ${greeting}\n`;
     expect(decodeText(encode(text, guessed))).toEqual({ text, guessed });
+  });
+
+  test.each(['a: héllo', 'a: Einträge für später', 'a: éléphant', 'a: café\n', 'a: configuração'])('reads %j in Windows-1252', (text) => {
+    expect(decodeText(latin1(text))).toEqual({ text, guessed: 'Windows-1252' });
   });
 
   test('reads one short comment in GBK among much English', () => {
@@ -65,7 +71,7 @@ describe('decoding', () => {
     expect(decodeText(Buffer.from(text))).toEqual({ text });
   });
 
-  test.each(['', 'a', 'a: +AGE-\n', `${TEXT}color: "\u001B[31m"\n`])('reads %j as it is', (text) => {
+  test.each(['', 'a', 'a: +AGE-\n', 'BMC_HOST=db\n', 'MZ=1\n', `${TEXT}color: "\u001B[31m"\n`])('reads %j as it is', (text) => {
     expect(decodeText(Buffer.from(text))).toEqual({ text });
   });
 
