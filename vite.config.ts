@@ -21,6 +21,7 @@ import { oneDomPurify } from './tools/one-dompurify-plugin.ts';
 import { oneFileList } from './tools/one-file-plugin.ts';
 import { precompress } from './tools/precompress-plugin.ts';
 import { FIRST_VIEW, preloadFirstView } from './tools/preload-plugin.ts';
+import { neededDetectorModels } from './tools/detector-models-plugin.ts';
 import { unusedReactFlowParts } from './tools/react-flow-plugin.ts';
 import { serviceWorker } from './tools/service-worker-plugin.ts';
 import { testPreview } from './tools/test-preview-plugin.ts';
@@ -124,6 +125,7 @@ export default defineConfig({
     oldestBrowsers(),
     oneDomPurify(),
     unusedReactFlowParts(),
+    neededDetectorModels(),
     cssTypes(),
     contentSecurityPolicy(),
     policyHeaders(),
@@ -155,7 +157,7 @@ export default defineConfig({
   },
   worker: {
     format: 'es',
-    plugins: () => [oldestBrowsers()],
+    plugins: () => [oldestBrowsers(), neededDetectorModels()],
     rolldownOptions: {
       checks: BUILD_CHECKS,
       // Related modules compress better side by side.

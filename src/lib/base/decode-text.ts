@@ -1,6 +1,6 @@
 // Decodes a text file to the same string, regardless of which editor or operating system saved it.
-// The two libraries are a large download, so the page imports this module only when it reads a file.
-import { decode, encode } from 'iconv-lite';
+// The detector is a large download, so the page imports this module only when it reads a file.
+import { binary, cp437, utf32, utf32be, utf32le } from 'iconv-lite/codecs';
 import { chardet } from 'jschardet';
 
 export interface DecodedText {
@@ -9,7 +9,32 @@ export interface DecodedText {
   readonly guessed?: string;
 }
 
-/** Without `utf-16`, which the decoder takes for little-endian, the detector names the byte order. */
+interface Decoder {
+  decode(bytes: Uint8Array): string;
+}
+
+const strict = (label: string): Decoder => ({ decode: (bytes) => new TextDecoder(label, { fatal: true }).decode(bytes) });
+
+/** The decoders, by the detector's names for the encodings. TextDecoder has neither UTF-32 nor code page 437. */
+const DECODERS: Readonly<Record<string, Decoder>> = {
+  ascii: strict('utf-8'),
+  'utf-8': strict('utf-8'),
+  'utf-16-le': strict('utf-16le'),
+  'utf-16-be': strict('utf-16be'),
+  'utf-32': utf32,
+  'utf-32-le': utf32le,
+  'utf-32-be': utf32be,
+  gb18030: strict('gb18030'),
+  big5hkscs: strict('big5'),
+  cp932: strict('shift_jis'),
+  cp949: strict('euc-kr'),
+  cp1251: strict('windows-1251'),
+  cp1252: strict('windows-1252'),
+  cp866: strict('ibm866'),
+  cp437,
+};
+
+/** Without `utf-16`, the detector names the byte order. */
 const UNICODE = ['ascii', 'utf-8', 'utf-16-le', 'utf-16-be', 'utf-32', 'utf-32-le', 'utf-32-be'];
 
 /** The other encodings, with the names that editors give them. */
@@ -28,20 +53,23 @@ const CANDIDATES = {
   names: { includeEncodings: ['ascii', 'utf-8', 'gb18030', 'big5hkscs', 'cp866', 'cp437'], noMatchEncoding: 'cp437' },
 } as const;
 
+/** The build leaves out the detector's models of all other encodings. */
+export const DETECTED_ENCODINGS: readonly string[] = Object.keys(DECODERS);
+
 /** Plain ASCII lines are the same in all these encodings, and a manifest has so many that the detector would always choose English. */
 function withoutAsciiLines(bytes: Uint8Array): Uint8Array {
-  const lines = decode(bytes, 'latin1').split('\n');
-  return encode(lines.filter((line) => /[^\t\r -~]/.test(line)).join('\n'), 'latin1');
+  const lines = binary.decode(bytes).split('\n');
+  return binary.encode(lines.filter((line) => /\P{ASCII}/u.test(line) || line.includes('\0')).join('\n'));
 }
 
-/** Decodes a file's contents, or the names of files, and leaves the line ends alone. Returns undefined if the bytes are no text, or are cut off. */
+/** Decodes a file's contents or the names of files, and leaves line ends alone. Returns undefined if the bytes are no text, or are cut off. */
 export function decodeCharacters(bytes: Uint8Array, kind: keyof typeof CANDIDATES = 'contents'): DecodedText | undefined {
   const { encoding } = chardet.detect(withoutAsciiLines(bytes), { ...CANDIDATES[kind], compatNames: false });
-  if (encoding === null) return undefined;
+  const [decoder, guessed] = [DECODERS[encoding ?? ''], WINDOWS_ENCODINGS[encoding ?? '']];
+  if (!decoder) return undefined;
 
-  const guessed = WINDOWS_ENCODINGS[encoding];
   try {
-    return { text: decode(bytes, encoding, { fatal: true }), ...(guessed !== undefined && { guessed }) };
+    return { text: decoder.decode(bytes), ...(guessed !== undefined && { guessed }) };
   } catch {
     return undefined;
   }

@@ -71,9 +71,12 @@ describe('decoding', () => {
     expect(decodeText(Buffer.from(text))).toEqual({ text });
   });
 
-  test.each(['', 'a', 'a: +AGE-\n', 'BMC_HOST=db\n', 'MZ=1\n', `${TEXT}color: "\u001B[31m"\n`])('reads %j as it is', (text) => {
-    expect(decodeText(Buffer.from(text))).toEqual({ text });
-  });
+  test.each(['', 'a', 'a: +AGE-\n', 'BMC_HOST=db\n', 'MZ=1\n', 'color: "\u001B[31m"\n', `${TEXT}color: "\u001B[31m"\n`])(
+    'reads %j as it is',
+    (text) => {
+      expect(decodeText(Buffer.from(text))).toEqual({ text });
+    },
+  );
 
   test.each([
     ['PNG', latin1('\x89PNG\r\n\x1A\n\0\0\0\rIHDR\0\0\0\x01\0\0\0\x01\x08\x06\0\0\0')],
