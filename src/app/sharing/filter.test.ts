@@ -170,6 +170,15 @@ test('a secret file loses its comments, and a manifest with the same comment sta
   expect(lines.map(textsOf)).toEqual([{ '.env': '#\nexport PASS="standin1"\n' }, { 'a.yaml': manifest }]);
 });
 
+test('an unusual user name in a Secret is replaced also in the commands that use it', () => {
+  const lines = sent(
+    command('kubectl create secret generic a --from-literal=user=ada_1815'),
+    command('kubectl exec db -- psql -U ada_1815'),
+  );
+
+  expect(lines.map(({ args }) => args.at(-1))).toEqual(['--from-literal=user=standin1', 'standin1']);
+});
+
 test('a second filter keeps the stand-ins, and gives a new value another', () => {
   const [first] = sent(command('kubectl create secret generic a --from-literal=a=walnut'));
   const again = sent({ ...first!, type: 'kubectl' }, command('kubectl create secret generic b --from-literal=b=hazel'));

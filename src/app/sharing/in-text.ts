@@ -2,7 +2,7 @@
 import { baseName } from '#lib/shell/paths.ts';
 import { quote } from '#lib/shell/quote.ts';
 import { isAddressName, isSecretAddressName, secretKindOf } from './setting-names.ts';
-import { type Hide, fromBase64, isReadable, toBase64 } from './stand-ins.ts';
+import { type Hide, fromBase64, isDistinctive, isReadable, toBase64 } from './stand-ins.ts';
 
 const PEM_BLOCK = /(-----BEGIN ([A-Z\d ]+)-----)([^]*?)(?=-----END|$)/g;
 const PEM_LINE_LENGTH = 20;
@@ -83,6 +83,7 @@ export function inNamedValue(name: string, value: string, hide: Hide): string | 
 export function inSecretValue(key: string, value: string, hide: Hide): string {
   const kind = secretKindOf(key);
   if (kind === 'password') return hide(value, kind, key);
+  if (/user|login|email/i.test(key) && isDistinctive(value.trim()) && !isAddress(value)) return hide(value, 'unknown', key);
   if (isAddress(value) || PATH.test(value) || (!kind && isAddressName(key))) return inAddress(value, key, hide);
 
   // The address of a Service may stand under any key.

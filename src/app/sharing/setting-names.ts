@@ -8,7 +8,7 @@ const wordsOf = (name: string): string =>
     .replaceAll(/[^\p{L}]+/gu, ' ')
     .trim();
 
-const PASSWORD = /passw(?:or)?d|passphrase|(?:require|db|pg)pass|masterauth|apikey|密码|(?:^| )(?:pass|pwd?|token|salt|pin)(?: |$)/;
+const PASSWORD = /passw(?:or)?d|passphrase|(?:require|db|pg)pass|masterauth|apikey|token$|密码|(?:^| )(?:pass|pwd?|token|salt|pin)(?: |$)/;
 /** The value of `secret: shop-tls` is a name, and that of `JWT_SECRET` is not. */
 const PASSWORD_OR_NAME = /(?:secrets?|credentials?)(?: |$)|(?:^| )auth(?:orization)?$| keys?(?: |$)|(?:access|secret|private)key/;
 /** Matches `PASSWORD_FILE`, `secretName`, `TOKEN_TTL` and `topologyKey`. */

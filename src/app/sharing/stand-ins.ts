@@ -49,7 +49,7 @@ const wordsIn = (text: string): readonly string[] => text.toLowerCase().match(/[
 const isCommon = (word: string): boolean => COMMON_WORDS.has(word) || /^\d{1,3}$|^\d+(?:[kmg]i?|m?s|h)$/.test(word);
 
 /** Tells `walnut-4711` from `walnut` and `8080`, which a text may well have for another reason. */
-function isDistinctive(value: string): boolean {
+export function isDistinctive(value: string): boolean {
   if (/^[a-z]+$/i.test(value)) return value.length >= 12;
   if (/^[\d.]+$/.test(value)) return value.length >= 8;
   return bytesOfText(value).length >= 6 && !wordsIn(value).every(isCommon);

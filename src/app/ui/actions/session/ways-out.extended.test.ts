@@ -1,10 +1,13 @@
 // PRIVATE_SEEDS=1-40 runs more seeds. A seed picks how a database and its client get their password.
+// PRIVATE_LESSONS=site-crash,site-uploads hands in other lessons that begin with a Deployment.
 import { describe, expect, test } from 'vitest';
 import { readLecture, writeLecture } from '#app/lectures/link.ts';
 import { loadBuiltInLesson } from '#app/lessons/content/on-demand.ts';
 import { formatAttempt } from '#app/lessons/homework/attempt.ts';
 import { inputOf, progressAt } from '#app/lessons/lesson.ts';
+import { solveLesson } from '#app/lessons/run/solve.ts';
 import { loadLessonFor } from '#app/lessons/lookup.ts';
+import { Marker } from '#app/marking/marker.ts';
 import { ProjectMarker } from '#app/marking/projects/marker.ts';
 import { itemsOf } from '#app/marking/projects/marks.ts';
 import { packProject } from '#app/marking/projects/pack.ts';
@@ -24,6 +27,7 @@ import { filterAttempt, filterLecture, filterWork } from './filter-work.ts';
 
 const [FIRST = 1, LAST = FIRST] = (process.env['PRIVATE_SEEDS'] ?? '1-5').split('-').map(Number);
 const SEEDS = Array.from({ length: LAST - FIRST + 1 }, (_, index) => FIRST + index);
+const LESSONS = (process.env['PRIVATE_LESSONS'] ?? 'site-healing').split(',');
 const PODS = 'kubectl get pods --no-headers -o custom-columns=A:.metadata.labels.app,P:.status.phase,R:.status.containerStatuses[0].ready';
 
 const VISIT = `kubectl run visit --image=curlimages/curl --restart=Never --rm -i -- curl -so /dev/null -w 'status=%{http_code}' http://api`;
@@ -203,6 +207,22 @@ describe('a lesson’s hand-in', () => {
     expect(marksIn(handIn)).toEqual([]);
     expect(handIn).toContain('password=tulip');
     expect(await marksOf(handIn, loadLessonFor)).toEqual({ ...(await marksOf(whole, loadLessonFor)), solved: 1 });
+  });
+
+  test.each(LESSONS)('of %s keeps its marks although the student’s own password renames its pods', { timeout: 300_000 }, async (id) => {
+    const lesson = (await loadBuiltInLesson(id))!;
+    const own = { command: 'kubectl set env deployment --all MAIL_PASSWORD=PRIVATE-own' };
+    const { progress, session } = await solveLesson({ ...lesson, before: [...lesson.before, own] }, hostDriver());
+
+    const attempt = { student: 'Ada', progress, session };
+    const handIn = await filterAttempt(attempt, openDriver);
+    const marker = new Marker(lesson, openDriver);
+    const marks = accepted(await marker.mark(attempt));
+
+    expect(marks.solved).toBeGreaterThan(0);
+    expect(handIn.session.savedAt?.digest).not.toEqual(session.savedAt?.digest);
+    expect(marksIn(formatAttempt(handIn))).toEqual([]);
+    expect(await marker.mark(handIn)).toEqual(marks);
   });
 
   test('is unchanged if it has only what the lesson brings', { timeout: 300_000 }, async () => {
