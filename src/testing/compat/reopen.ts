@@ -7,6 +7,7 @@ import { decodeSession } from '#app/state/share.ts';
 import type { Recording } from './corpus.ts';
 import { describeObjects } from './objects.ts';
 import { Marker, type Marks } from '#app/marking/marker.ts';
+import { manifestEdits } from '#app/lessons/format/lazy-edits.ts';
 import type { Lesson } from '#app/lessons/lesson.ts';
 import type { ClusterDriver } from '#app/state/driver.ts';
 import { hostDriver } from '#server/host-driver.ts';
@@ -47,6 +48,8 @@ export const expectedOf = ({ objects, probe, goals, marks }: Recording): Result 
 });
 
 export async function marksOf(text: string, findLesson: FindLesson, driver: ClusterDriver = hostDriver()): Promise<Marks> {
+  // The test file's lookup loads this only among Vite's modules, and this marker is one of Node's.
+  await manifestEdits.load();
   const attempt = await attemptIn(text);
   const lesson = accepted((await findLesson(attempt.progress)) ?? 'its lesson is unknown');
   return accepted(await new Marker(lesson, () => ({ ...driver, close: () => undefined })).mark(attempt));

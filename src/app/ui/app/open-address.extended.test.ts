@@ -361,8 +361,13 @@ describe('the files, commands and answers of a finished lesson', () => {
     expect((await modules()).fileNamed('work.yaml')?.text).toBe('My own');
   });
 
-  test('travel in a link', async () => {
+  test('travel in a link, the student’s notes only with a tick', async () => {
+    const { shareCluster } = await import('../actions/session/share.ts');
+    const ticked = await shareCluster({ hasSecretValues: false, hasOtherFiles: true }, () => undefined);
+
     await moveToAnotherBrowser(await page.share());
+    expect(await everythingMade()).toMatchObject({ ...MADE, files: [MADE.files[0], undefined] });
+    await moveToAnotherBrowser(ticked.address.href);
     expect(await everythingMade()).toMatchObject(MADE);
   });
 

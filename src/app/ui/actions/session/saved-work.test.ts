@@ -6,7 +6,7 @@ import { describe, expect, test, vi } from 'vitest';
 import '#worker/all-modules.ts';
 import { configOf } from '#app/state/config.ts';
 import { type OriginState, TestBrowser, TestPage } from '#testing/saved-work/browser.ts';
-import { VERSION_NUMBER } from '#lib/base/compat/versions.ts';
+import { VERSION_NUMBER, withBehavior } from '#lib/base/compat/versions.ts';
 import { WorldHost } from '#worker/host.ts';
 import type { FileText, SavedSession } from '#protocol/index.ts';
 import { withFile, withText, withoutFile } from '../files/files.ts';
@@ -130,12 +130,13 @@ describe('other releases', () => {
 
   test('keeps a cluster of a newer simulator out of sight of older releases, which go on with their own', async () => {
     const { library } = await new TestBrowser().open();
-    const own = library.add(sessionOf('a'), { origin: 'new' });
+    const released = { ...sessionOf('a'), config: withBehavior(V1_CONFIG, 12) };
+    const own = library.add(released, { origin: 'new' });
     const newer = library.add({ ...sessionOf('b'), config: { ...V1_CONFIG, options: { [VERSION_NUMBER]: '999' } } }, { origin: 'new' });
     for (const cluster of [own, newer]) await library.update(cluster, 'work');
 
     expect((await library.list()).map(({ id }) => id)).toEqual([own.info.id]);
-    expect((await library.findResumed())?.session).toEqual(sessionOf('a'));
+    expect((await library.findResumed())?.session).toEqual(released);
     const asRelease170 = await openDB('wheelhouse', 2);
     expect(await asRelease170.getAllKeys('clusters')).toEqual([own.info.id]);
     expect(await asRelease170.get('sessions', newer.info.id)).toEqual(newer.session);
