@@ -1,5 +1,6 @@
 // PRIVATE_SEEDS=1-40 runs more seeds. A seed picks how a database and its client get their password.
 // PRIVATE_LESSONS=site-crash,site-uploads hands in other lessons that begin with a Deployment.
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { readLecture, writeLecture } from '#app/lectures/link.ts';
 import { loadBuiltInLesson } from '#app/lessons/content/on-demand.ts';
@@ -19,7 +20,7 @@ import { decodeSession, encodeSession } from '#app/state/share.ts';
 import type { SavedSession } from '#protocol/index.ts';
 import { hostDriver } from '#server/host-driver.ts';
 import { LATEST_RELEASE, readRecordings } from '#testing/compat/corpus.ts';
-import { accepted, attemptIn, marksOf } from '#testing/compat/reopen.ts';
+import { accepted, attemptIn, marksOf, sessionInLink } from '#testing/compat/reopen.ts';
 import { filesOf, openFolder } from '#testing/open-project.ts';
 import { PageTerminal } from '#testing/page-terminal.ts';
 import { marksIn, privateProject } from '#testing/private-projects.ts';
@@ -128,6 +129,15 @@ describe('a project’s folder', () => {
     for (const sent of [files, project.files]) expect(sent[0]?.name).toMatch(/README\.md$|k8s\/dev\/shop\.yaml$/);
     expect(project.files).toHaveLength(2);
   });
+});
+
+test('a saved link with stand-ins opens whole, and says that it has them', async () => {
+  const session = sessionInLink(readFileSync('src/testing/saved-work/stand-ins.link', 'utf8'));
+  const recipient = recipientOf(session);
+
+  expect(session.hasStandIns).toBe(true);
+  expect(await podsIn(recipient)).toEqual([expect.stringMatching(/^db +Running +true$/)]);
+  expect(await recipient.type('kubectl exec deploy/db -- printenv POSTGRES_PASSWORD')).toMatch(/^Standin1/);
 });
 
 test('the pods are on the sender’s nodes, so that a lost node takes the same ones', async () => {
