@@ -63,10 +63,11 @@ const LONG_FILES = [
 class LongFilesFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId, project }: TestSpecification): number => {
-      // A worker is reused only while the next file is of the same project, so the isolated files come last.
-      if (project.config.isolate) return LONG_FILES.length + 1;
       const index = LONG_FILES.findIndex((name) => moduleId.endsWith(name));
-      return index < 0 ? LONG_FILES.length : index;
+      if (index >= 0) return index;
+
+      // A worker is reused only while the next file is of the same project, so the other isolated files come last.
+      return LONG_FILES.length + (project.config.isolate ? 1 : 0);
     };
     return (await super.sort(files)).toSorted((a, b) => rank(a) - rank(b));
   }
