@@ -54,12 +54,12 @@ test(
       await openWorld(page);
       const zip = zipSync(Object.fromEntries(Object.entries(PROJECT).map(([path, text]) => [path, strToU8(text)])));
       await openFile(page, 'homework.zip', Buffer.from(zip));
-      await expect(page.getByTestId('notice')).toContainText('Opened canteen/ with 5 files.');
+      await expect(page.getByTestId('notice')).toContainText('Opened canteen/ with 6 files.');
       await expect(page.getByTestId('file-tab')).toHaveText(['api.yaml']);
     },
     'the keyboard reaches a Compose file, which is named for what it is': async (page) => {
       await row(page, 'api.yaml').focus();
-      for (const key of ['End', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
+      for (const key of ['End', 'ArrowUp', 'ArrowUp', 'Enter']) await page.keyboard.press(key);
       await expect(page.getByTestId('file-role')).toContainText('This is a Docker Compose file.');
       await expect(page.getByTestId('apply-project')).toHaveText('Apply canteen/k8s/');
     },
