@@ -1,4 +1,4 @@
-/** What leaves the browser through the Share dialog. The unit tests check the filter itself. */
+/** The links and files of the Share dialog. The unit tests check the filter itself. */
 import { readFileSync, readdirSync } from 'node:fs';
 import { inflateRawSync } from 'node:zlib';
 import { zipSync } from 'fflate';

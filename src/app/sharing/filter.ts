@@ -19,7 +19,7 @@ export interface Work extends Parts {
   readonly publicText?: string | undefined;
 }
 
-/** What the filter has done, for the user to see. */
+/** The lists of files and settings that the dialog shows. */
 export interface Report {
   readonly sentNames: readonly string[];
   /** The files that `hasOtherFiles` adds. */

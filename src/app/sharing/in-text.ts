@@ -135,7 +135,7 @@ const PLAIN_READERS: SettingReaders = {
   inSecret: inSecretValue,
 };
 
-/** What the words of a command say about all of them. */
+/** Facts about a whole command that decide how its flags are read. */
 interface CommandFacts {
   readonly isOfSecret: boolean;
   readonly isCurl: boolean;

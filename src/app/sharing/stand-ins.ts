@@ -5,7 +5,7 @@ import { PLACEHOLDER } from '#lib/kubernetes/placeholders.ts';
 import { isPlaceholderValue } from '#app/project/plan/settings-steps.ts';
 
 /**
- * What the place of a value says about it.
+ * The kind of a value, as its place shows it.
  * - `password`: it is secret.
  * - `unknown`: it is secret, unless it is the name of something or a common setting.
  * - `word`: it is part of an address in a Secret, and secret unless it is also written outside.

@@ -1,4 +1,4 @@
-// What students learn must also work on a real cluster. Bitnami has removed its images' version tags, and its charts need those images.
+// The lessons’ charts must also work on a real cluster. Bitnami has removed its images' version tags, and its charts need those images.
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 

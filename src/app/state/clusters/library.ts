@@ -54,7 +54,7 @@ export class ClusterLibrary {
   private writing: Promise<void> = Promise.resolve();
   private writtenRevision: string | undefined;
   private migration: Promise<void> | undefined;
-  /** What `list` returned last, for a caller that cannot wait. */
+  /** The last result of `list`, for a caller that cannot wait. */
   lastListed: readonly ClusterInfo[] = [];
 
   constructor(storage: WebStorage, events: LibraryEvents) {
