@@ -144,8 +144,8 @@ test.describe('a simulator worker that fails', () => {
         await openMessages(page);
         await applyAndRun(page, 3);
         await pause(page);
-        const time = await page.getByTestId('clock').getAttribute('data-exact');
         await playheadSaved(page);
+        const time = await page.getByTestId('clock').getAttribute('data-exact');
         await (
           await worldWorker(page)
         ).evaluate(() => {

@@ -13,13 +13,15 @@ test(
       await pause(page);
       await page.keyboard.press('Escape');
       const canvas = page.getByTestId('timeline-canvas');
-      const end = Number(await canvas.getAttribute('aria-valuenow'));
-      await page.keyboard.press('ArrowLeft');
-      await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeLessThan(end);
+      // A step that was under way at the pause may still move the playhead, so seek before reading its position.
       await page.keyboard.press('Home');
       await expect(canvas).toHaveAttribute('aria-valuenow', '0');
+      const end = Number(await canvas.getAttribute('aria-valuemax'));
+      expect(end).toBeGreaterThan(0);
       await page.keyboard.press('End');
-      await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeGreaterThanOrEqual(end);
+      await expect(canvas).toHaveAttribute('aria-valuenow', String(end));
+      await page.keyboard.press('ArrowLeft');
+      await expect.poll(async () => Number(await canvas.getAttribute('aria-valuenow'))).toBeLessThan(end);
       await page.keyboard.press('?');
       await expect(page.getByRole('dialog')).toBeVisible();
       await page.keyboard.press('Escape');
